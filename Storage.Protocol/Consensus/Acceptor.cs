@@ -9,7 +9,7 @@ public sealed class Acceptor(IAcceptorLog log)
     /// <summary>Chunks with the same lock cannot share an fsync, so there are many locks.</summary>
     private const int Stripes = 1024;
 
-    private readonly SemaphoreSlim[] _stripes = [.. Enumerable.Range(0, Stripes).Select(_ => new SemaphoreSlim(1))];
+    private readonly SemaphoreSlim?[] _stripes = new SemaphoreSlim?[Stripes];
 
     /// <summary>
     /// Grants only a ballot above every promise. The same ballot is not granted twice, so two proposers that drew it cannot both get a
@@ -69,7 +69,8 @@ public sealed class Acceptor(IAcceptorLog log)
 
     private async Task<AcceptorAnswer> LockedAsync(string chunkId, Func<AcceptorState, Task<AcceptorAnswer>> answer, CancellationToken ct)
     {
-        var stripe = _stripes[(uint)string.GetHashCode(chunkId, StringComparison.Ordinal) % Stripes];
+        var index = (uint)string.GetHashCode(chunkId, StringComparison.Ordinal) % Stripes;
+        var stripe = LazyInitializer.EnsureInitialized(ref _stripes[index], static () => new(1));
         await stripe.WaitAsync(ct);
         try
         {

@@ -162,9 +162,12 @@ public sealed class Proposer(TimeProvider time, Random random, TimeSpan replyWit
     /// <returns><see langword="null"/> without an answer. The acceptor may still have processed the request.</returns>
     private static async Task<AcceptorAnswer?> AnswerAsync(Task<AcceptorAnswer> asked, CancellationToken ct)
     {
+        // Every proposal cancels its slowest acceptor. Throwing for that would cost more than the rest of the proposal.
+        var ended = asked.WaitAsync(ct);
+        await ((Task)ended).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         try
         {
-            return await asked.WaitAsync(ct);
+            return ended.IsCanceled ? null : await ended;
         }
         catch (Exception exception)
             when (exception is OperationCanceledException or IOException or HttpRequestException or TimeoutException or JsonException)

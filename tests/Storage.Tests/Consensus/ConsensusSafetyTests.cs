@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Storage.Tests.Consensus.Simulation;
 
 namespace Storage.Tests.Consensus;
@@ -30,8 +29,10 @@ public sealed class ConsensusSafetyTests
         "placement moved",
     ];
 
+    /// <summary>Uses its own thread, because servers of parallel tests need the thread pool.</summary>
     [Fact]
-    public void Every_schedule_chooses_one_value() => AssertSafe(0, _schedules, Amount.IsFull ? Environment.ProcessorCount : 1);
+    public Task Every_schedule_chooses_one_value() =>
+        Task.Factory.StartNew(() => AssertSafe(_schedules), Ct, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
     [Theory]
     [InlineData(Mutation.PromiseIsNotDurable)]
@@ -58,37 +59,21 @@ public sealed class ConsensusSafetyTests
         }
     }
 
-    /// <summary>Uses its own threads, because servers of parallel tests need the thread pool.</summary>
-    private static void AssertSafe(int from, int count, int threads)
+    private static void AssertSafe(int count)
     {
-        ConcurrentDictionary<string, int> seen = new(StringComparer.Ordinal);
-        var (next, failing) = (from - 1, int.MaxValue);
-        List<Thread> running = [.. Enumerable.Range(0, threads).Select(_ => new Thread(RunSome))];
-        running.ForEach(thread => thread.Start());
-        running.ForEach(thread => thread.Join());
-
-        void RunSome()
+        Dictionary<string, int> seen = new(StringComparer.Ordinal);
+        for (var seed = 0; seed < count; seed++)
         {
-            int seed;
-            while (Volatile.Read(ref failing) == int.MaxValue && (seed = Interlocked.Increment(ref next)) < from + count)
+            var world = Schedule.Run(seed);
+            if (world.Violation is not null)
             {
-                var world = Schedule.Run(seed);
-                foreach (var (what, times) in world.Seen)
-                {
-                    seen.AddOrUpdate(what, times, (_, before) => before + times);
-                }
-
-                if (world.Violation is not null)
-                {
-                    Interlocked.CompareExchange(ref failing, seed, int.MaxValue);
-                }
+                Assert.Fail($"Seed {seed}: {world.Violation}\n{string.Join('\n', Schedule.Run(seed, traced: true).TraceLines)}");
             }
-        }
 
-        if (failing < int.MaxValue)
-        {
-            var world = Schedule.Run(failing, traced: true);
-            Assert.Fail($"Seed {failing}: {world.Violation}\n{string.Join('\n', world.TraceLines)}");
+            foreach (var (what, times) in world.Seen)
+            {
+                seen[what] = seen.GetValueOrDefault(what) + times;
+            }
         }
 
         TestContext.Current.SendDiagnosticMessage(
