@@ -4,30 +4,23 @@ namespace Streaming.Api.Delivery;
 /// Runs one read at a time. Each caller gets the result of a read that began after its call, so replicas that read the same database never
 /// show less than another has shown before. Callers that arrive during a read share the next one.
 /// </summary>
-/// <param name="within">
-/// How long a caller waits. Cancelling a read is not enough: Npgsql then waits for the server to confirm it, which a silent one never does.
-/// </param>
-internal sealed class SharedRead<T>(TimeSpan within, TimeProvider time)
+internal sealed class SharedRead<T>(TimeProvider time)
 {
+    /// <summary>A request waits for two reads at most. Both end well before the gateway's timeout of 10 s.</summary>
+    private static readonly TimeSpan _within = TimeSpan.FromSeconds(2);
+
     private readonly Lock _gate = new();
     private TaskCompletionSource<T>? _next;
     private bool _reads;
+    private Task _last = Task.CompletedTask;
+    private long _triedAt;
 
-    /// <param name="read">The same for all callers. It does not use a caller's token, because all waiting callers share it.</param>
-    /// <param name="late">The answer of a caller that has waited too long. The read goes on.</param>
-    public async Task<T> RunAsync(Func<Task<T>> read, Func<Exception, T> late)
-    {
-        try
-        {
-            return await NextAsync(read).WaitAsync(within, time);
-        }
-        catch (TimeoutException exception)
-        {
-            return late(exception);
-        }
-    }
+    /// <summary>The time since the last read. Failed reads count too, so that not every request waits for an unavailable database.</summary>
+    public TimeSpan Age => time.GetElapsedTime(Volatile.Read(ref _triedAt));
 
-    private Task<T> NextAsync(Func<Task<T>> read)
+    /// <param name="read">The same for all callers, who share it and its token.</param>
+    /// <param name="failed">Returns the result of a read that has met an outage or taken too long.</param>
+    public Task<T> RunAsync(Func<CancellationToken, Task<T>> read, Func<Exception, T> failed)
     {
         lock (_gate)
         {
@@ -36,25 +29,51 @@ internal sealed class SharedRead<T>(TimeSpan within, TimeProvider time)
             if (!_reads)
             {
                 _reads = true;
-                _ = Task.Run(() => ReadAllAsync(read));
+                _ = Task.Run(() => ReadAllAsync(read, failed));
             }
 
             return _next.Task;
         }
     }
 
-    private async Task ReadAllAsync(Func<Task<T>> read)
+    private async Task ReadAllAsync(Func<CancellationToken, Task<T>> read, Func<Exception, T> failed)
     {
         while (TakeWaiting() is { } waiting)
         {
             try
             {
-                waiting.SetResult(await read());
+                waiting.SetResult(await ReadInTimeAsync(read, failed));
             }
             catch (Exception exception)
             {
                 waiting.SetException(exception);
             }
+        }
+    }
+
+    private async Task<T> ReadInTimeAsync(Func<CancellationToken, Task<T>> read, Func<Exception, T> failed)
+    {
+        using CancellationTokenSource within = new(_within, time);
+        try
+        {
+            // A read that was given up can still be running. It must not change its owner's state together with a new one.
+            if (!_last.IsCompleted)
+            {
+                throw new TimeoutException("The database has not answered an earlier read yet.");
+            }
+
+            var reading = read(within.Token);
+            _last = reading;
+            // Cancelling is not enough: Npgsql then waits for the server to confirm it, which a silent one never does.
+            return await reading.WaitAsync(_within, time, CancellationToken.None);
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException or TimeoutException)
+        {
+            return failed(exception);
+        }
+        finally
+        {
+            Volatile.Write(ref _triedAt, time.GetTimestamp());
         }
     }
 

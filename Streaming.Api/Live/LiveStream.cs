@@ -20,9 +20,6 @@ internal sealed record LiveReading(
 /// </summary>
 internal sealed partial class LiveStream(string id, LiveReading reading, Action<LiveStream> changed)
 {
-    /// <summary>A request waits for two reads at most. Both end well before the gateway's timeout of 10 s.</summary>
-    private static readonly TimeSpan _readWithin = TimeSpan.FromSeconds(2);
-
     /// <summary>
     /// How long the last view is shown while the database is unavailable. Nothing can be added to a stream then, and players have about as
     /// much buffered.
@@ -34,10 +31,9 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
     /// </summary>
     private static readonly TimeSpan _freshFor = TimeSpan.FromSeconds(5);
 
-    private readonly SharedRead<Answer<LiveView>> _reads = new(2 * _readWithin, reading.Time);
+    private readonly SharedRead<Answer<LiveView>> _reads = new(reading.Time);
     private volatile LiveView? _view;
     private long _asOf;
-    private long _triedAt;
 
     public string Id => id;
 
@@ -52,7 +48,7 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
     /// <summary>Returns a view for a segment. While the database is unavailable, this is the last one.</summary>
     public async ValueTask<Answer<LiveView>> ForSegmentAsync(CancellationToken ct)
     {
-        if (_view is { NotReady: null } fresh && reading.Time.GetElapsedTime(Volatile.Read(ref _triedAt)) < _freshFor)
+        if (_view is { NotReady: null } fresh && _reads.Age < _freshFor)
         {
             return new(fresh, null);
         }
@@ -61,29 +57,16 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
         return answer.Value is null && _view is { NotReady: null } last ? new(last, null) : answer;
     }
 
-    private async Task<Answer<LiveView>> LoadAsync()
+    private async Task<Answer<LiveView>> LoadAsync(CancellationToken ct)
     {
         var began = reading.Time.GetTimestamp();
-        try
-        {
-            using CancellationTokenSource within = new(_readWithin, reading.Time);
-            var view = await RefreshAsync(within.Token);
-            _asOf = began;
-            return new(view, view is null ? Problems.UnknownVideo.ToResult() : null);
-        }
-        catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
-        {
-            return NotRead(exception);
-        }
-        finally
-        {
-            Volatile.Write(ref _triedAt, reading.Time.GetTimestamp()); // also after a failure, so that not every segment waits for the next
-        }
+        var view = await RefreshAsync(ct);
+        _asOf = began;
+        return new(view, view is null ? Problems.UnknownVideo.ToResult() : null);
     }
 
     private Answer<LiveView> NotRead(Exception exception)
     {
-        Volatile.Write(ref _triedAt, reading.Time.GetTimestamp());
         reading.Metrics.ReadFailed();
         if (_view is { } last && reading.Time.GetElapsedTime(_asOf) <= _staleFor)
         {

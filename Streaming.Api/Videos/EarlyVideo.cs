@@ -14,54 +14,34 @@ internal sealed partial class EarlyVideo(
     ILogger<EarlyVideo> logger
 )
 {
-    private static readonly TimeSpan _readWithin = TimeSpan.FromSeconds(2);
-
     /// <summary>How long segments need no new read. It notices private and deleted videos even without an event.</summary>
     private static readonly TimeSpan _recent = TimeSpan.FromSeconds(2);
 
-    private readonly SharedRead<VideoState?> _reads = new(2 * _readWithin, time);
+    private readonly SharedRead<VideoState?> _reads = new(time);
     private EarlyPosition _position = EarlyPosition.Nothing;
     private EarlyCatalogue _published = new();
     private volatile ServedVideo? _known;
-    private long _triedAt;
 
     /// <summary>What the last read has found, or <see langword="null"/> if nothing can be played.</summary>
     public ServedVideo? Known => _known;
 
-    /// <summary>
-    /// Whether a segment is known and the last read is recent. Failed reads count too, so that segments do not wait for an unavailable
-    /// database.
-    /// </summary>
-    public bool HasRecently(string segmentId) =>
-        _known?.Has(segmentId) == true && time.GetElapsedTime(Volatile.Read(ref _triedAt)) < _recent;
+    /// <summary>Whether a segment is known and the last read is recent.</summary>
+    public bool HasRecently(string segmentId) => _known?.Has(segmentId) == true && _reads.Age < _recent;
 
     /// <summary>Reads what was published since the last read.</summary>
     /// <returns>The video's state, or <see langword="null"/> if there is no such video or the database is unavailable. Then the last
     /// view is still right, because nothing can be added.</returns>
     public Task<VideoState?> ReadAsync() => _reads.RunAsync(LoadAsync, NotRead);
 
-    private async Task<VideoState?> LoadAsync()
+    private async Task<VideoState?> LoadAsync(CancellationToken ct)
     {
-        try
-        {
-            using CancellationTokenSource within = new(_readWithin, time);
-            var row = await retries.ExecuteAsync(async ct => await store.EarlyAsync(id, _position, ct), within.Token);
-            Apply(row);
-            return row?.State;
-        }
-        catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
-        {
-            return NotRead(exception);
-        }
-        finally
-        {
-            Volatile.Write(ref _triedAt, time.GetTimestamp());
-        }
+        var row = await retries.ExecuteAsync(async within => await store.EarlyAsync(id, _position, within), ct);
+        Apply(row);
+        return row?.State;
     }
 
     private VideoState? NotRead(Exception exception)
     {
-        Volatile.Write(ref _triedAt, time.GetTimestamp());
         Log.NotRead(logger, id, exception.Message);
         return null;
     }

@@ -9,10 +9,10 @@ namespace Streaming.Tests.Edge;
 /// <summary>Segments from the chunk store's nodes, with S3 as the fallback. The stores are real, and either can be unavailable.</summary>
 public sealed class EdgeTests(Stack stack) : IClassFixture<Stack>
 {
-    /// <summary>Counts cache misses by the source that answered them.</summary>
     /// <summary>A busy machine must not look like slow nodes, for which a replica turns to S3.</summary>
     private const string Patient = "ChunkStore:ReadSeconds=5";
 
+    /// <summary>Counts cache misses by the source that answered them.</summary>
     private const string Fetches = "streaming.fetch.objects";
 
     private static readonly TimeSpan _soon = TimeSpan.FromSeconds(20);
