@@ -114,10 +114,7 @@ internal static class AccountDocs
                     "Log out everywhere",
                     new(204, "All tokens are invalid now, including the one of this request. API keys stay valid.")
                 ),
-                new("DELETE", "/api/v1/auth/logins/{loginId}", "endLogin", "End one login", new(204, "Its token is no longer valid."))
-                {
-                    Problems = [Problems.UnknownLogin],
-                },
+                new("DELETE", "/api/v1/auth/logins/{loginId}", "endLogin", "End one login", new(204, "Its token is no longer valid.")),
                 new(
                     "POST",
                     "/api/v1/api-keys",
@@ -140,10 +137,7 @@ internal static class AccountDocs
                         Json<ApiKeysBody>($$"""{"api_keys":[{{{ApiKey}},"last_used_at":"2025-01-17T10:00:00Z"}]}""")
                     )
                 ),
-                new("DELETE", "/api/v1/api-keys/{keyId}", "revokeApiKey", "Revoke an API key", new(204, "Revoked, on every replica."))
-                {
-                    Problems = [Problems.UnknownApiKey],
-                },
+                new("DELETE", "/api/v1/api-keys/{keyId}", "revokeApiKey", "Revoke an API key", new(204, "Revoked, on every replica.")),
                 new(
                     "POST",
                     "/api/v1/api-keys/default/rotate",
@@ -181,7 +175,6 @@ internal static class AccountDocs
                 )
                 {
                     Access = Access.Admin,
-                    Problems = [Problems.UnknownUser],
                 },
                 new(
                     "PATCH",
@@ -196,7 +189,7 @@ internal static class AccountDocs
                         "Absent fields stay unchanged. "
                         + "`daily_quota` is a number of videos per day: 0 means no quota, null the default quota.",
                     Request = Json<UserChangeRequest>("""{"role":"user","tier":"default","daily_quota":500}"""),
-                    Problems = [Problems.InvalidField, Problems.UnknownUser],
+                    Problems = [Problems.InvalidField],
                 },
             ]
         );

@@ -38,7 +38,6 @@ internal static class ChunkUploadDocs
                         Problems.NoTitle,
                         Problems.UnsupportedFormat,
                         Problems.EmptyFile,
-                        Problems.UnknownVideo,
                         Problems.VideoTaken,
                         Problems.TooLarge,
                         Problems.StorageFailure,
@@ -53,7 +52,6 @@ internal static class ChunkUploadDocs
                 )
                 {
                     Access = Access.Open,
-                    Problems = [Problems.UnknownUpload],
                 },
                 new(
                     "GET",

@@ -38,10 +38,7 @@ internal static class DeadLetterDocs
                             $$"""{{{Entry}},"stderr_tail":"Error while decoding stream #0:0: Invalid data found when processing input"}"""
                         )
                     )
-                )
-                {
-                    Problems = [Problems.UnknownDeadLetter],
-                },
+                ),
                 new(
                     "POST",
                     "/api/v1/dlq/{entryId}/retry",
@@ -52,20 +49,14 @@ internal static class DeadLetterDocs
                         "The job is queued again, and the dead letter was removed.",
                         Json<MessageBody>("""{"message":"Job queued again"}""")
                     )
-                )
-                {
-                    Problems = [Problems.UnknownDeadLetter],
-                },
+                ),
                 new(
                     "DELETE",
                     "/api/v1/dlq/{entryId}",
                     "deleteDeadLetter",
                     "Delete a dead letter",
                     new(204, "Deleted. The job remains failed.")
-                )
-                {
-                    Problems = [Problems.UnknownDeadLetter],
-                },
+                ),
             ]
         );
 }

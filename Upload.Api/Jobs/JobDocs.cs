@@ -55,7 +55,7 @@ internal static class JobDocs
             new(206, "The requested range.", Bytes("video/mp4"), Headers.ETag, Headers.ContentRange),
             new(304, "The client's copy is current.", null, Headers.ETag),
         ],
-        Problems = [Problems.UnknownJob, Problems.NoOutput, Problems.RangeNotSatisfiable],
+        Problems = [Problems.NoOutput, Problems.RangeNotSatisfiable],
     };
 
     private static readonly OperationDoc _outputFile = _output with
@@ -63,7 +63,6 @@ internal static class JobDocs
         Path = "/api/v1/jobs/{jobId}/output/{name}",
         Id = "getOutputFile",
         Summary = "Download a file that an HLS output's playlist refers to",
-        Problems = [.. _output.Problems, Problems.UnknownRoute],
     };
 
     public static FeatureDoc Feature { get; } =
@@ -91,7 +90,6 @@ internal static class JobDocs
                     [
                         Problems.InvalidField,
                         Problems.MalformedHeader,
-                        Problems.UnknownVideo,
                         Problems.StateConflict,
                         Problems.TooManyJobs,
                         Problems.IdempotencyReused,
@@ -116,13 +114,10 @@ internal static class JobDocs
                     ],
                     Problems = [Problems.InvalidField],
                 },
-                new("GET", "/api/v1/jobs/{jobId}", "getJob", "A job with its tasks", new(200, "The job.", Json<JobBody>(Completed)))
-                {
-                    Problems = [Problems.UnknownJob],
-                },
+                new("GET", "/api/v1/jobs/{jobId}", "getJob", "A job with its tasks", new(200, "The job.", Json<JobBody>(Completed))),
                 new("DELETE", "/api/v1/jobs/{jobId}", "deleteJob", "Delete an ended transcode job and its output", new(204, "Removed."))
                 {
-                    Problems = [Problems.UnknownJob, Problems.StateConflict],
+                    Problems = [Problems.StateConflict],
                 },
                 Move("cancel", "Cancel a job and stop its running tasks", "Job cancelled"),
                 Move("pause", "Pause a job; finished tasks are kept", "Job paused"),
@@ -143,6 +138,6 @@ internal static class JobDocs
             new(200, "The job is in the requested state.", Json<MessageBody>($$"""{"message":"{{done}}"}"""))
         )
         {
-            Problems = [Problems.UnknownJob, Problems.StateConflict],
+            Problems = [Problems.StateConflict],
         };
 }

@@ -46,7 +46,7 @@ public sealed record OperationDoc(string Method, string Path, string Id, string 
     /// <summary>Success responses besides <see cref="Answer"/>.</summary>
     public IReadOnlyList<AnswerDoc> Also { get; init; } = [];
 
-    /// <summary>Problems specific to this route. Those of access, rate limits, bodies and outages are added.</summary>
+    /// <summary>Problems specific to this route. Those of unknown ids, access, rate limits, bodies and outages are added.</summary>
     public IReadOnlyList<Problem> Problems { get; init; } = [];
 
     /// <summary>Whether the route transfers media. An account's requests to it do not count against the rate limit.</summary>

@@ -74,6 +74,7 @@ internal sealed class OperationWriter(OpenApiDocument document, Schemas schemas)
         };
         return
         [
+            .. Parameters.UnknownIn(row.Path),
             .. row.Problems,
             .. access,
             .. body,

@@ -52,23 +52,23 @@ internal static class Parameters
         new("limit", ParameterLocation.Query, "Entries per page, 1 to 100. Default: 20.", JsonSchemaType.Integer) { Format = "int32" },
     ];
 
-    private static readonly Dictionary<string, string> _inPaths = new()
+    private static readonly Dictionary<string, (string Description, Problem? Unknown)> _inPaths = new()
     {
-        ["loginId"] = "The login's id.",
-        ["keyId"] = "The API key's id.",
-        ["signingKeyId"] = "The signing key's id.",
-        ["userId"] = "The account's id.",
-        ["videoId"] = "The video's id.",
-        ["jobId"] = "The job's id.",
-        ["name"] = "The name of an output file, as in the playlist.",
-        ["entryId"] = "The entry's id.",
-        ["uploadId"] = "The upload's id.",
-        ["partNumber"] = "1 to the upload's total_parts.",
-        ["webhookId"] = "The webhook's id.",
-        ["deliveryId"] = "The delivery's id.",
-        ["sessionId"] = "The upload_session_id from the response to the upload.",
-        ["tokenId"] = "The upload token's id.",
-        ["fileId"] = "The upload's id: the last path segment of the Location from its creation.",
+        ["loginId"] = ("The login's id.", Problems.UnknownLogin),
+        ["keyId"] = ("The API key's id.", Problems.UnknownApiKey),
+        ["signingKeyId"] = ("The signing key's id.", Problems.UnknownSigningKey),
+        ["userId"] = ("The account's id.", Problems.UnknownUser),
+        ["videoId"] = ("The video's id.", Problems.UnknownVideo),
+        ["jobId"] = ("The job's id.", Problems.UnknownJob),
+        ["name"] = ("The name of an output file, as in the playlist.", Problems.UnknownRoute),
+        ["entryId"] = ("The entry's id.", Problems.UnknownDeadLetter),
+        ["uploadId"] = ("The upload's id.", Problems.UnknownUpload),
+        ["partNumber"] = ("1 to the upload's total_parts.", null),
+        ["webhookId"] = ("The webhook's id.", Problems.UnknownWebhook),
+        ["deliveryId"] = ("The delivery's id.", Problems.UnknownDelivery),
+        ["sessionId"] = ("The upload_session_id from the response to the upload.", Problems.UnknownUpload),
+        ["tokenId"] = ("The upload token's id.", Problems.UnknownUploadToken),
+        ["fileId"] = ("The upload's id: the last path segment of the Location from its creation.", Problems.UnknownUpload),
     };
 
     public static ParameterDoc Header(string name, string description, bool required = false) =>
@@ -78,13 +78,11 @@ internal static class Parameters
         new(name, ParameterLocation.Query, description, JsonSchemaType.String, values);
 
     public static IEnumerable<ParameterDoc> Of(string path) =>
-        path.Split('/')
-            .Where(part => part.StartsWith('{'))
-            .Select(part => part.Trim('{', '}'))
+        NamesIn(path)
             .Select(name => new ParameterDoc(
                 name,
                 ParameterLocation.Path,
-                _inPaths[name],
+                _inPaths[name].Description,
                 name == "partNumber" ? JsonSchemaType.Integer : JsonSchemaType.String
             )
             {
@@ -96,4 +94,10 @@ internal static class Parameters
                     _ => "uuid",
                 },
             });
+
+    /// <summary>The 404 problems of a path, one for each resource that it names.</summary>
+    public static IEnumerable<Problem> UnknownIn(string path) => NamesIn(path).Select(name => _inPaths[name].Unknown).OfType<Problem>();
+
+    private static IEnumerable<string> NamesIn(string path) =>
+        path.Split('/').Where(part => part.StartsWith('{')).Select(part => part.Trim('{', '}'));
 }

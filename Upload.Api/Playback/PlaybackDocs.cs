@@ -50,7 +50,7 @@ internal static class PlaybackDocs
                         {"expires_in":3600,"max_height":720,"addresses":["203.0.113.0/24"],"referrers":["example.com"],"download":false}
                         """
                     ),
-                    Problems = [Problems.UnknownVideo, Problems.InvalidField, Problems.Forbidden],
+                    Problems = [Problems.InvalidField, Problems.Forbidden],
                 },
                 new(
                     "POST",
@@ -80,10 +80,7 @@ internal static class PlaybackDocs
                     "revokeSigningKey",
                     "Revoke a signing key",
                     new(204, "Revoked. Tokens that it signed stop working within 60 s.")
-                )
-                {
-                    Problems = [Problems.UnknownSigningKey],
-                },
+                ),
             ]
         );
 }

@@ -26,7 +26,6 @@ internal static class StatusDocs
     {
         Access = Access.Open,
         Parameters = [_token],
-        Problems = [Problems.UnknownVideo],
     };
 
     public static FeatureDoc Feature { get; } =
@@ -67,7 +66,7 @@ internal static class StatusDocs
                         new(101, "Switched to WebSocket."),
                         new(204, "No event follows the one in `Last-Event-ID`. An EventSource stops reconnecting."),
                     ],
-                    Problems = [Problems.NotWebSocket, Problems.UnknownVideo],
+                    Problems = [Problems.NotWebSocket],
                 },
             ]
         );

@@ -13,10 +13,7 @@ internal static class DeletionDocs
             "deleteVideo",
             "Delete a video and everything made from it",
             new(204, "Deleted. Caches drop it within 60 s. It can be restored for `Videos:UndoHours`, by default 24 hours.")
-        )
-        {
-            Problems = [Problems.UnknownVideo],
-        },
+        ),
         new(
             "POST",
             "/api/v1/videos/{videoId}/restore",
@@ -27,9 +24,6 @@ internal static class DeletionDocs
                 "The video. If it was still being processed when it was deleted, its processing starts again.",
                 Json<VideoBody>(VideoDocs.Video)
             )
-        )
-        {
-            Problems = [Problems.UnknownVideo],
-        },
+        ),
     ];
 }

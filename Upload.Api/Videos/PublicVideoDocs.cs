@@ -35,7 +35,6 @@ internal static class PublicVideoDocs
                 {
                     Access = Access.Open,
                     Parameters = [Parameters.Query("token", "A playback token, which the addresses in the answer then contain.")],
-                    Problems = [Problems.UnknownVideo],
                 },
             ]
         );

@@ -118,7 +118,6 @@ internal static class VideoDocs
                 {
                     Parameters = [Parameters.IfNoneMatch],
                     Also = [new(304, "The client has the current version.", null, Headers.ETag)],
-                    Problems = [Problems.UnknownVideo],
                 },
                 new(
                     "PATCH",
@@ -135,7 +134,7 @@ internal static class VideoDocs
                         "A JSON Merge Patch (RFC 7396): absent fields stay unchanged, and null resets a field. "
                         + "`application/merge-patch+json` is accepted too.",
                     Parameters = [Parameters.IfMatch],
-                    Problems = [Problems.InvalidField, Problems.UnknownVideo, Problems.PreconditionFailed],
+                    Problems = [Problems.InvalidField, Problems.PreconditionFailed],
                 },
                 new(
                     "GET",
@@ -151,7 +150,7 @@ internal static class VideoDocs
                     )
                 )
                 {
-                    Problems = [Problems.UnknownVideo, Problems.NotReady],
+                    Problems = [Problems.NotReady],
                 },
                 new(
                     "GET",
@@ -169,10 +168,7 @@ internal static class VideoDocs
                             """
                         )
                     )
-                )
-                {
-                    Problems = [Problems.UnknownVideo],
-                },
+                ),
                 .. DeletionDocs.Operations,
                 .. BatchDocs.Operations,
                 new(
@@ -187,7 +183,7 @@ internal static class VideoDocs
                     )
                 )
                 {
-                    Problems = [Problems.UnknownVideo, Problems.NotReady, Problems.PrivateVideo],
+                    Problems = [Problems.NotReady, Problems.PrivateVideo],
                 },
                 new(
                     "DELETE",
@@ -195,10 +191,7 @@ internal static class VideoDocs
                     "removeEdgeCopy",
                     "Remove the copy on the chunk store's nodes and keep the segments in S3 only",
                     new(204, "The copy is no longer read, and is being removed. Popularity does not create a new one.")
-                )
-                {
-                    Problems = [Problems.UnknownVideo],
-                },
+                ),
             ]
         );
 }

@@ -64,10 +64,7 @@ internal static class WebhookDocs
                     Parameters = [Parameters.Query("owner", "List the webhooks of this account (admins only).") with { Format = "uuid" }],
                     Problems = [Problems.UnknownUser],
                 },
-                new("GET", "/api/v1/webhooks/{webhookId}", "getWebhook", "A webhook", new(200, "The webhook.", Json<WebhookBody>(_webhook)))
-                {
-                    Problems = [Problems.UnknownWebhook],
-                },
+                new("GET", "/api/v1/webhooks/{webhookId}", "getWebhook", "A webhook", new(200, "The webhook.", Json<WebhookBody>(_webhook))),
                 new(
                     "PATCH",
                     "/api/v1/webhooks/{webhookId}",
@@ -77,7 +74,7 @@ internal static class WebhookDocs
                 )
                 {
                     Request = Json<WebhookRequest>("""{"events":{"job_progress":false},"is_active":true}"""),
-                    Problems = [Problems.InvalidField, Problems.UnknownWebhook],
+                    Problems = [Problems.InvalidField],
                 },
                 new(
                     "PUT",
@@ -88,7 +85,7 @@ internal static class WebhookDocs
                 )
                 {
                     Request = Json<WebhookRequest>(Request),
-                    Problems = [Problems.InvalidField, Problems.UnknownWebhook],
+                    Problems = [Problems.InvalidField],
                 },
                 new(
                     "DELETE",
@@ -96,20 +93,14 @@ internal static class WebhookDocs
                     "deleteWebhook",
                     "Delete a webhook",
                     new(204, "Deleted, with its deliveries.")
-                )
-                {
-                    Problems = [Problems.UnknownWebhook],
-                },
+                ),
                 new(
                     "POST",
                     "/api/v1/webhooks/{webhookId}/test",
                     "testWebhook",
                     "Send a webhook.test event, even to a disabled webhook",
                     new(202, "The delivery.", Json<DeliveryBody>(Pending.Replace("job.completed", WebhookEvents.Test)))
-                )
-                {
-                    Problems = [Problems.UnknownWebhook],
-                },
+                ),
                 new(
                     "GET",
                     "/api/v1/webhooks/{webhookId}/deliveries",
@@ -123,7 +114,7 @@ internal static class WebhookDocs
                         Parameters.Query("status", "Only deliveries with this status.", [.. DeliveryLifecycle.Table.Names]),
                         .. Parameters.Paging,
                     ],
-                    Problems = [Problems.InvalidField, Problems.UnknownWebhook],
+                    Problems = [Problems.InvalidField],
                 },
                 new(
                     "GET",
@@ -140,10 +131,7 @@ internal static class WebhookDocs
                             """
                         )
                     )
-                )
-                {
-                    Problems = [Problems.UnknownWebhook, Problems.UnknownDelivery],
-                },
+                ),
                 new(
                     "POST",
                     "/api/v1/webhooks/{webhookId}/deliveries/{deliveryId}/replay",
@@ -152,7 +140,7 @@ internal static class WebhookDocs
                     new(202, "The delivery.", Json<DeliveryBody>(Pending))
                 )
                 {
-                    Problems = [Problems.UnknownWebhook, Problems.UnknownDelivery, Problems.StateConflict],
+                    Problems = [Problems.StateConflict],
                 },
             ]
         )

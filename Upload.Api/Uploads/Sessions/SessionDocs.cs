@@ -73,7 +73,6 @@ internal static class SessionDocs
                 )
                 {
                     TakesUploadToken = true,
-                    Problems = [Problems.UnknownUpload],
                 },
                 new(
                     "PUT",
@@ -99,7 +98,6 @@ internal static class SessionDocs
                         Problems.MalformedHeader,
                         Problems.DigestMismatch,
                         Problems.NotMedia,
-                        Problems.UnknownUpload,
                         Problems.StateConflict,
                     ],
                 },
@@ -113,7 +111,7 @@ internal static class SessionDocs
                 {
                     TakesUploadToken = true,
                     Description = "With an upload token, the answer has only the video's `id`, `filename`, `size` and `status`.",
-                    Problems = [Problems.UnknownUpload, Problems.UploadIncomplete],
+                    Problems = [Problems.UploadIncomplete],
                 },
                 new(
                     "DELETE",
@@ -124,7 +122,7 @@ internal static class SessionDocs
                 )
                 {
                     TakesUploadToken = true,
-                    Problems = [Problems.UnknownUpload, Problems.StateConflict],
+                    Problems = [Problems.StateConflict],
                 },
             ]
         );

@@ -60,10 +60,7 @@ internal static class UploadTokenDocs
                     "revokeUploadToken",
                     "Revoke an upload token",
                     new(204, "Revoked, on every replica. Its unfinished upload is removed; a finished video stays.")
-                )
-                {
-                    Problems = [Problems.UnknownUploadToken],
-                },
+                ),
             ]
         );
 }

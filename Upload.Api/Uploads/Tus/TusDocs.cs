@@ -103,7 +103,7 @@ internal static class TusDocs
                     IsDataPlane = true,
                     TakesUploadToken = true,
                     Parameters = [_version],
-                    Problems = [Problems.UnknownUpload, Problems.UnknownTusVersion, Problems.UploadLocked],
+                    Problems = [Problems.UnknownTusVersion, Problems.UploadLocked],
                 },
                 new(
                     "PATCH",
@@ -134,7 +134,6 @@ internal static class TusDocs
                     [
                         Problems.MalformedHeader,
                         Problems.Forbidden,
-                        Problems.UnknownUpload,
                         Problems.OffsetConflict,
                         Problems.UnknownTusVersion,
                         Problems.TooLarge,
@@ -154,7 +153,7 @@ internal static class TusDocs
                     IsDataPlane = true,
                     TakesUploadToken = true,
                     Parameters = [_version],
-                    Problems = [Problems.UnknownUpload, Problems.StateConflict, Problems.UnknownTusVersion, Problems.UploadLocked],
+                    Problems = [Problems.StateConflict, Problems.UnknownTusVersion, Problems.UploadLocked],
                 },
             ]
         );
