@@ -75,28 +75,41 @@ public static class UploadApi
             .AddPeriodicService<ClockSteps>("clock", TimeSpan.FromSeconds(5), (steps, ct) => steps.PassAsync(ct));
 
         // 3. JSON as in the Transcoding API. The External API contract's camelCase properties set their names explicitly.
+        builder.Services.AddApiDocument(Docs);
         builder.Services.ConfigureHttpJsonOptions(json =>
         {
             json.SerializerOptions.PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower;
             json.SerializerOptions.DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull;
+            JsonSerializerContext[] bodies =
+            [
+                AccountJson.Default,
+                SessionJson.Default,
+                UploadTokenJson.Default,
+                ChunkUploadJson.Default,
+                VideoJson.Default,
+                PlaybackBodyJson.Default,
+                JobBodyJson.Default,
+                WebhookBodyJson.Default,
+            ];
+            foreach (var context in bodies)
+            {
+                json.SerializerOptions.TypeInfoResolverChain.Insert(0, context);
+            }
         });
 
         // 4. The features.
         builder
-            .Services.AddApiDocument(Docs)
-            .AddAccounts()
+            .Services.AddAccounts()
             .AddLimits()
             .AddUploads()
             .AddFormUploads()
             .AddUploadSessions()
             .AddTus()
             .AddUploadTokens()
-            .AddChunkUploads()
             .AddStatusStreams()
             .AddAccountEvents()
             .AddVideoDeletion()
             .AddVideos()
-            .AddPrivatePlayback()
             .AddJobs()
             .AddWebhooks()
             .AddMonitoring();

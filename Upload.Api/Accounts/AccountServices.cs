@@ -9,7 +9,6 @@ public static class AccountServices
     public static IServiceCollection AddAccounts(this IServiceCollection services) =>
         services
             .AddAccountAuthentication()
-            .ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolverChain.Insert(0, AccountJson.Default))
             .AddSingleton<IPasswordHasher<User>, PasswordHasher<User>>()
             .AddSingleton<PasswordRules>()
             .AddSingleton<PasswordCheck>()

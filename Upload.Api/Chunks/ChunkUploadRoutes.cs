@@ -5,9 +5,6 @@ namespace Upload.Api.Chunks;
 /// <summary>The status of the V-Stack API's uploads. <c>Uploads/Forms</c> receives them, like all files in forms.</summary>
 public static class ChunkUploadRoutes
 {
-    public static IServiceCollection AddChunkUploads(this IServiceCollection services) =>
-        services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolverChain.Insert(0, ChunkUploadJson.Default));
-
     public static void MapChunkUploads(this IEndpointRouteBuilder routes)
     {
         routes.MapGet("/upload/status/{sessionId}", StatusAsync);

@@ -10,11 +10,7 @@ namespace Upload.Api.Jobs;
 /// <summary>Routes of <c>/api/v1/jobs</c> and <c>/api/v1/videos/{id}/transcode</c>. Other accounts' jobs are answered with 404.</summary>
 public static class JobRoutes
 {
-    public static IServiceCollection AddJobs(this IServiceCollection services)
-    {
-        services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolverChain.Insert(0, JobBodyJson.Default));
-        return services.AddSingleton<DownloadConcurrencyLimit>();
-    }
+    public static IServiceCollection AddJobs(this IServiceCollection services) => services.AddSingleton<DownloadConcurrencyLimit>();
 
     public static void MapJobs(this IEndpointRouteBuilder routes)
     {

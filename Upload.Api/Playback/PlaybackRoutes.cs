@@ -49,9 +49,6 @@ public static class PlaybackRoutes
 
     private const int MinSeconds = 60;
 
-    public static IServiceCollection AddPrivatePlayback(this IServiceCollection services) =>
-        services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolverChain.Insert(0, PlaybackBodyJson.Default));
-
     public static void MapPrivatePlayback(this IEndpointRouteBuilder routes)
     {
         routes.MapPost("/api/v1/videos/{videoId}/playback-tokens", IssueAsync).RequireAuthorization();

@@ -165,7 +165,6 @@ public static class VideoRoutes
 
     public static IServiceCollection AddVideos(this IServiceCollection services)
     {
-        services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolverChain.Insert(0, VideoJson.Default));
         services.AddSingleton<PlaybackSigner>().AddSingleton<ListTokens>();
         return services.AddPeriodicService<VideoIndex>("index of older videos", _fillEvery, (index, ct) => index.FillAsync(ct));
     }

@@ -8,7 +8,6 @@ public static class WebhookServices
     {
         services.AddValidatedOptions<WebhookOptions>(WebhookOptions.Section);
         return services
-            .ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolverChain.Insert(0, WebhookBodyJson.Default))
             .AddSingleton<WebhookSecrets>()
             .AddSingleton<WebhookTargets>()
             .AddSingleton<WebhookSender>()

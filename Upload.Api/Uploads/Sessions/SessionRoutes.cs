@@ -13,10 +13,7 @@ namespace Upload.Api.Uploads.Sessions;
 public static class SessionRoutes
 {
     public static IServiceCollection AddUploadSessions(this IServiceCollection services) =>
-        services
-            .ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolverChain.Insert(0, SessionJson.Default))
-            .AddSingleton<SessionOpening>()
-            .AddSingleton<PartReceiver>();
+        services.AddSingleton<SessionOpening>().AddSingleton<PartReceiver>();
 
     public static void MapUploadSessions(this IEndpointRouteBuilder routes)
     {

@@ -15,7 +15,6 @@ public static class UploadTokenRoutes
 
     public static IServiceCollection AddUploadTokens(this IServiceCollection services)
     {
-        services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolverChain.Insert(0, UploadTokenJson.Default));
         // Must come first, because the handler for unexpected exceptions handles every exception.
         services.Insert(0, ServiceDescriptor.Singleton<IExceptionHandler, UploadTokenRefusals>());
         return services;
