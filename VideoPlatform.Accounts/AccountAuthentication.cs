@@ -27,8 +27,6 @@ public sealed class AccountAuthentication(
 {
     public const string Name = "account";
 
-    private const string Bearer = "Bearer ";
-
     /// <summary>The default policy.</summary>
     public static AuthorizationPolicy AnyAccount { get; } = new AuthorizationPolicyBuilder(Name).RequireAuthenticatedUser().Build();
 
@@ -44,9 +42,7 @@ public sealed class AccountAuthentication(
             return AuthenticateResult.NoResult();
         }
 
-        var login = authorization.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase)
-            ? credentials.Read(authorization[Bearer.Length..].Trim())?.Sid
-            : null;
+        var login = Request.BearerCredential() is { } token ? credentials.Read(token)?.Sid : null;
         var user =
             login is { } id ? await logins.FindUserAsync(id, Context.RequestAborted)
             : authorization.Length == 0 ? await OfApiKeyAsync(apiKey)

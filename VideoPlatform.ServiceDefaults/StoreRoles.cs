@@ -56,8 +56,6 @@ public sealed class StoreCredentials
 
 public static class StoreRoles
 {
-    private const string Scheme = "Bearer ";
-
     /// <summary>Requires the credential of one of the roles as <c>Authorization: Bearer</c>; otherwise answers 401.</summary>
     public static TBuilder RequireRole<TBuilder>(this TBuilder route, params StoreRole[] roles)
         where TBuilder : IEndpointConventionBuilder
@@ -68,19 +66,11 @@ public static class StoreRoles
             {
                 var http = context.HttpContext;
                 var credentials = http.RequestServices.GetRequiredService<StoreCredentials>();
-                var header = http.Request.Headers.Authorization.ToString();
-                if (
-                    credentials.IsOpen
-                    || (
-                        header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
-                        && credentials.Allow(header[Scheme.Length..].Trim(), roles)
-                    )
-                )
+                if (credentials.IsOpen || (http.Request.BearerCredential() is { } credential && credentials.Allow(credential, roles)))
                 {
                     return await next(context);
                 }
 
-                http.Response.Headers.WWWAuthenticate = "Bearer"; // RFC 9110, 15.5.2
                 return new DetailResult(
                     Status401Unauthorized,
                     $"This request needs the credential of {string.Join(" or ", roles).ToLowerInvariant()}: "

@@ -21,8 +21,6 @@ public static class UploadTokenAccess
     /// <summary>Tells upload tokens from login tokens.</summary>
     private const string Prefix = "vpu_";
 
-    private const string Bearer = "Bearer ";
-
     /// <summary>
     /// Names no scheme, because a scheme's handler would replace the identity that <see cref="UseUploadTokens"/> has set.
     /// </summary>
@@ -92,12 +90,6 @@ public static class UploadTokenAccess
             return inAddress.ToString();
         }
 
-        var authorization = request.Headers.Authorization.ToString();
-        return
-            authorization.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase)
-            && authorization[Bearer.Length..].Trim() is var secret
-            && secret.StartsWith(Prefix, StringComparison.Ordinal)
-            ? secret
-            : null;
+        return request.BearerCredential() is { } secret && secret.StartsWith(Prefix, StringComparison.Ordinal) ? secret : null;
     }
 }
