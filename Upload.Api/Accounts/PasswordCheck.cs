@@ -1,11 +1,23 @@
+using System.Security.Cryptography;
+using System.Text;
 using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Limiting;
 using Microsoft.AspNetCore.Identity;
-using Upload.Api.Limiting;
 
 namespace Upload.Api.Accounts;
 
-/// <summary>Checks an account's password, at login and before sensitive changes. All attempts count against the same limit.</summary>
-internal sealed class PasswordCheck(UserStore users, IPasswordHasher<User> hasher, LoginGuard guard)
+/// <summary>
+/// Checks an account's password, at login and before sensitive changes. Wrong passwords are limited per account, so that they cannot be
+/// tried from many client addresses. An attempt takes a token before the check, which bounds parallel attempts too, and returns it if the
+/// password was right. Addresses without an account also have a bucket, so the responses do not reveal which accounts exist.
+/// </summary>
+internal sealed class PasswordCheck(
+    UserStore users,
+    IPasswordHasher<User> hasher,
+    RateBuckets buckets,
+    RateLimits limits,
+    RateLimitMetrics metrics
+)
 {
     /// <summary>Verified if the account does not exist, so that the login takes the same time.</summary>
     private readonly string _absentHash = hasher.HashPassword(null!, Guid.NewGuid().ToString());
@@ -22,9 +34,13 @@ internal sealed class PasswordCheck(UserStore users, IPasswordHasher<User> hashe
     /// <returns>The refusal, or <see langword="null"/> if the password is correct.</returns>
     public async Task<IResult?> RefuseAsync(string email, User? user, string password, HttpResponse response, CancellationToken ct)
     {
-        var (bucket, decision) = await guard.BeginAsync(email, user, ct);
+        var bucket = user is null
+            ? $"login {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(email.ToLowerInvariant())))}"
+            : $"login {user.Id}";
+        var decision = await buckets.TakeAsync(bucket, limits.Login, ct);
         if (!decision.Admitted)
         {
+            metrics.Refused(decision.Limit.Policy);
             response.Show(decision);
             return decision.ToRefusal();
         }
@@ -36,7 +52,7 @@ internal sealed class PasswordCheck(UserStore users, IPasswordHasher<User> hashe
             return Problems.WrongLogin.ToResult();
         }
 
-        await guard.SucceededAsync(bucket, decision, ct);
+        await buckets.ReturnAsync(bucket, decision.Limit, ct);
         return null;
     }
 }

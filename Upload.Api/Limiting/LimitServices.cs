@@ -20,7 +20,7 @@ public static class LimitServices
                 quota.AnonymousDailyLimit
             );
         });
-        services.AddSingleton<LoginGuard>().AddSingleton<QuotaMetrics>();
+        services.AddSingleton<QuotaMetrics>();
         // Must come first, because the handler for unexpected exceptions handles every exception.
         services.Insert(0, ServiceDescriptor.Singleton<IExceptionHandler, QuotaRefusals>());
         return services;
