@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Options;
 
 namespace VideoPlatform.Accounts;
 
@@ -36,16 +35,16 @@ public static class AccessServices
 {
     public static IServiceCollection AddAccess(this IServiceCollection services)
     {
-        services.AddOptions<AccessOptions>().BindConfiguration(AccessOptions.Section);
-        return services.AddSingleton<IPostConfigureOptions<AccessOptions>, AccessDefaults>();
-    }
-}
-
-internal sealed class AccessDefaults(IHostEnvironment environment) : IPostConfigureOptions<AccessOptions>
-{
-    public void PostConfigure(string? name, AccessOptions options)
-    {
-        options.OpenUpload ??= environment.IsDevelopment();
-        options.OpenStreams ??= environment.IsDevelopment();
+        services
+            .AddOptions<AccessOptions>()
+            .BindConfiguration(AccessOptions.Section)
+            .PostConfigure<IHostEnvironment>(
+                (options, environment) =>
+                {
+                    options.OpenUpload ??= environment.IsDevelopment();
+                    options.OpenStreams ??= environment.IsDevelopment();
+                }
+            );
+        return services;
     }
 }

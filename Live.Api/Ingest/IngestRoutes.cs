@@ -1,5 +1,5 @@
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Http.Metadata;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Live.Api.Ingest;
 
@@ -15,7 +15,8 @@ public static class IngestRoutes
 
     public static void MapIngest(this IEndpointRouteBuilder routes)
     {
-        var ingest = routes.MapGroup("/ingest").WithMetadata(new SmallBody()).ExcludeFromDescription();
+        // The RTMP server limits each value of its clients to a few hundred characters.
+        var ingest = routes.MapGroup("/ingest").WithMetadata(new RequestSizeLimitAttribute(8192)).ExcludeFromDescription();
         ingest.MapPost("/publish", static async (HttpRequest request, IngestAuthorization gate, CancellationToken ct) =>
             Answer(await gate.MayPublishAsync(request, ct))
         );
@@ -35,10 +36,4 @@ public static class IngestRoutes
     }
 
     private static StatusCodeHttpResult Answer(bool allowed) => TypedResults.StatusCode(allowed ? Status204NoContent : Status403Forbidden);
-
-    /// <summary>The RTMP server limits each value of its clients to a few hundred characters.</summary>
-    private sealed class SmallBody : IRequestSizeLimitMetadata
-    {
-        public long? MaxRequestBodySize => 8192;
-    }
 }

@@ -27,7 +27,7 @@ internal sealed class HealthMonitor(
         List<DependencyState> services =
         [
             Seen("postgres", postgres),
-            Seen("broker", broker.IsConnected ? ComponentState.Ok : ComponentState.Degraded), // without it, services poll
+            Seen("broker", broker.IsListening ? ComponentState.Ok : ComponentState.Degraded), // without it, services poll
             Seen("storage", needed.GetValueOrDefault("storage", ComponentState.Down)),
         ];
         if (options.Value.InnerIngestUrl is { Length: > 0 } ingest)

@@ -7,7 +7,7 @@ internal static class OrchestrationServices
         services.AddValidatedOptions<OrchestrationOptions>(OrchestrationOptions.Section);
         services.AddSingleton(provider =>
         {
-            var streams = provider.GetRequiredService<IOptions<StreamOptions>>().Value;
+            var streams = provider.GetOptions<StreamOptions>();
             return new IngestUrls([streams.IngestUrl, streams.IngestPullUrl], streams.AllowedHosts);
         });
         services

@@ -12,16 +12,10 @@ internal sealed class WakeListener(Broker broker, Orchestrator orchestrator, Tim
         logger
     )
 {
-    public bool IsConnected { get; private set; }
-
     protected override Task HandleAsync(StreamWake message, Guid? ownerId, CancellationToken ct) =>
         orchestrator.AdvanceAsync(message.StreamId, ct);
 
-    protected override Task OnConnectedAsync(CancellationToken ct)
-    {
-        IsConnected = true;
-        return Task.CompletedTask;
-    }
+    protected override Task OnConnectedAsync(CancellationToken ct) => Task.CompletedTask;
 
-    protected override void OnDisconnected() => IsConnected = false;
+    protected override void OnDisconnected() { }
 }

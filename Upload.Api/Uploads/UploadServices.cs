@@ -23,7 +23,7 @@ public static class UploadServices
             );
         services.AddSingleton<UploadConcurrencyLimit>().AddSingleton<PartConcurrencyLimit>();
         services.AddSingleton<UploadCompletion>().AddSingleton<UploadRemoval>();
-        services.AddSingleton(provider => provider.GetRequiredService<IOptions<PartOptions>>().Value.Programs);
+        services.AddSingleton(provider => provider.GetOptions<PartOptions>().Programs);
         services.AddSingleton<FfmpegRunner>().AddSingleton<SourceInspector>().AddSingleton<UploadInspection>();
         services.AddHostedService(provider => provider.GetRequiredService<UploadInspection>());
         services.AddSingleton<AbandonedUploadCleanup>();
