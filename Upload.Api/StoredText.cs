@@ -8,4 +8,6 @@ public static class StoredText
     public static bool IsText(this string text) =>
         // An unpaired surrogate is enumerated as the replacement character, so U+FFFD itself is refused as well.
         !text.EnumerateRunes().Any(rune => Rune.IsControl(rune) || rune == Rune.ReplacementChar);
+
+    public static bool IsPrintableAscii(this string text) => !text.AsSpan().ContainsAnyExceptInRange(' ', '~');
 }

@@ -22,34 +22,23 @@ internal sealed partial class TokenJson : JsonSerializerContext;
 /// Creates and checks the credentials of accounts. Tokens are JWS compact with HS256 only (RFC 7515, RFC 8725 section 3.1). The default API
 /// key is a MAC over account and version, so that it can be shown again and revoked. Both are derived from one secret.
 /// </summary>
-public sealed class Credentials
+public sealed class Credentials(IOptions<AccountOptions> options, TimeProvider time)
 {
     private const string KeyPrefix = "vpk";
 
     /// <summary>{"alg":"HS256","typ":"JWT"}. Compared as a whole, so that a token cannot choose its own algorithm.</summary>
     private const string Header = "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9";
 
-    private readonly byte[][] _tokenKeys;
-    private readonly byte[][] _apiKeyKeys;
-    private readonly byte[] _clientKey;
-    private readonly TimeProvider _time;
-
-    public Credentials(IOptions<AccountOptions> options, TimeProvider time)
-    {
-        (_tokenKeys, _apiKeyKeys, _clientKey) = (
-            options.Value.KeysFor("token"),
-            options.Value.KeysFor("api-key"),
-            options.Value.KeysFor("client")[0]
-        );
-        (TokenLife, _time) = (TimeSpan.FromMinutes(options.Value.TokenMinutes), time);
-    }
+    private readonly byte[][] _tokenKeys = options.Value.KeysFor("token");
+    private readonly byte[][] _apiKeyKeys = options.Value.KeysFor("api-key");
+    private readonly byte[] _clientKey = options.Value.KeysFor("client")[0];
 
     /// <summary>Lifetime of a token and its login.</summary>
-    public TimeSpan TokenLife { get; }
+    public TimeSpan TokenLife { get; } = TimeSpan.FromMinutes(options.Value.TokenMinutes);
 
     public string TokenFor(User user, Guid loginId)
     {
-        var now = _time.GetUtcNow();
+        var now = time.GetUtcNow();
         TokenClaims claims = new(
             user.Id.ToString(),
             user.Role.ToString(),
@@ -75,7 +64,7 @@ public sealed class Credentials
 
         // The signature is valid, so the payload can be trusted.
         var claims = JsonSerializer.Deserialize(Base64Url.DecodeFromChars(payload), TokenJson.Default.TokenClaims)!;
-        return claims.Exp > _time.GetUtcNow().ToUnixTimeSeconds() ? claims : null;
+        return claims.Exp > time.GetUtcNow().ToUnixTimeSeconds() ? claims : null;
     }
 
     /// <summary>The account's default key. It stays the same until its version is raised.</summary>

@@ -30,6 +30,6 @@ internal sealed record StreamPage(string? After, int Size)
         }
 
         page = new(after, size);
-        return issues.Count > 0 ? issues.ToResult() : null;
+        return issues.Refusal;
     }
 }

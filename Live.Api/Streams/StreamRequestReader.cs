@@ -30,7 +30,7 @@ internal sealed partial class StreamRequestReader(IngestUrls urls)
 
         request = new(streamId, name, startTime, inputs, metadata, []);
         request = request with { Sha256 = CanonicalRequest.HashOf(request) };
-        return issues.Count > 0 ? issues.ToResult() : null;
+        return issues.Refusal;
     }
 
     /// <summary>Validates a stream id, for PUT too.</summary>

@@ -37,6 +37,6 @@ internal static class StreamUpdateReader
 
         issues.RefuseOthers(body, "", "streamId", "status", "reason");
         request = new(streamId, status ?? default, reason);
-        return issues.Count > 0 ? issues.ToResult() : null;
+        return issues.Refusal;
     }
 }

@@ -21,7 +21,7 @@ internal sealed class ValidationIssues
         }
     }
 
-    public MessageResult ToResult() => new(Status400BadRequest, "Validation failed.", _all);
+    public MessageResult? Refusal => Count > 0 ? new(Status400BadRequest, "Validation failed.", _all) : null;
 
     /// <summary>Adds an issue if a field is absent, null or empty, as the specification's handler does.</summary>
     /// <param name="path">Ends with the field's name.</param>

@@ -9,19 +9,8 @@ internal static class IdempotencyHeader
     /// <returns><see langword="false"/> if the header is invalid.</returns>
     public static bool TryRead(HttpRequest request, out string? key)
     {
-        key = null;
-        if (!request.Headers.TryGetValue("Idempotency-Key", out var values))
-        {
-            return true;
-        }
-
-        var text = values.ToString();
-        if (values.Count != 1 || text.Length is 0 or > Limits.IdempotencyKeyChars || text.Any(c => c is < ' ' or > '~'))
-        {
-            return false;
-        }
-
-        key = text;
-        return true;
+        var values = request.Headers["Idempotency-Key"];
+        key = values.Count == 0 ? null : values.ToString();
+        return key is null || (values.Count == 1 && key.Length is > 0 and <= Limits.IdempotencyKeyChars && key.IsPrintableAscii());
     }
 }

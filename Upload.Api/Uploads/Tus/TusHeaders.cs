@@ -73,7 +73,7 @@ internal static class TusHeaders
             return true;
         }
 
-        if (text.Any(character => character is < ' ' or > '~'))
+        if (!text.IsPrintableAscii())
         {
             return false; // HEAD returns this header and cannot send such characters
         }
