@@ -64,7 +64,13 @@ internal static class WebhookDocs
                     Parameters = [Parameters.Query("owner", "List the webhooks of this account (admins only).") with { Format = "uuid" }],
                     Problems = [Problems.UnknownUser],
                 },
-                new("GET", "/api/v1/webhooks/{webhookId}", "getWebhook", "A webhook", new(200, "The webhook.", Json<WebhookBody>(_webhook))),
+                new(
+                    "GET",
+                    "/api/v1/webhooks/{webhookId}",
+                    "getWebhook",
+                    "A webhook",
+                    new(200, "The webhook.", Json<WebhookBody>(_webhook))
+                ),
                 new(
                     "PATCH",
                     "/api/v1/webhooks/{webhookId}",
