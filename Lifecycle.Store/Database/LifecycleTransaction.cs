@@ -114,7 +114,10 @@ public sealed class LifecycleTransaction(
         );
 
     /// <summary>Publishes permits for tasks that became runnable: one each, up to <see cref="Limits.PermitsPerTransaction"/>.</summary>
-    public async Task PermitAsync(Guid jobId, Guid videoId, int runnable, string? traceParent, CancellationToken ct)
+    public Task PermitAsync(LockedJob job, int runnable, CancellationToken ct) =>
+        PermitAsync(job.Id, job.VideoId, runnable, job.TraceParent, ct);
+
+    internal async Task PermitAsync(Guid jobId, Guid videoId, int runnable, string? traceParent, CancellationToken ct)
     {
         if (runnable > 0)
         {

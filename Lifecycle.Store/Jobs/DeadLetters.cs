@@ -84,12 +84,8 @@ public sealed class DeadLetters(LifecycleDatabase database)
             letter == default
             || await transaction.LockVideoAsync(letter.VideoId, ct) is not { } video
             || await transaction.LockJobAsync(letter.JobId, ct) is not { } job
+            || video.State == VideoState.Deleted
         )
-        {
-            return TransitionOutcome.Missing;
-        }
-
-        if (video.State == VideoState.Deleted)
         {
             return TransitionOutcome.Missing;
         }
@@ -107,7 +103,7 @@ public sealed class DeadLetters(LifecycleDatabase database)
                 ct
             );
             await transaction.Connection.ExecuteAsync("delete from dead_letters where job_id = $1", [job.Id], ct);
-            await transaction.PermitAsync(job.Id, video.Id, runnable, job.TraceParent, ct);
+            await transaction.PermitAsync(job, runnable, ct);
             await transaction.CommitAsync(ct);
         }
 

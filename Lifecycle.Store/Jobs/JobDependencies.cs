@@ -78,7 +78,7 @@ public sealed class JobDependencies(LifecycleDatabase database)
         }
         else if (await transaction.MoveAsync(job, video, JobTrigger.DependenciesMet, null, ct) == TransitionOutcome.Moved)
         {
-            await transaction.PermitAsync(jobId, videoId, 1, job.TraceParent, ct);
+            await transaction.PermitAsync(job, 1, ct);
         }
 
         await transaction.CommitAsync(ct);

@@ -243,7 +243,7 @@ public sealed class JobStore(LifecycleDatabase database)
                 [jobId],
                 ct
             );
-            await transaction.PermitAsync(jobId, video.Id, (int)runnable, job.TraceParent, ct);
+            await transaction.PermitAsync(job, (int)runnable, ct);
         }
 
         await transaction.CommitAsync(ct);

@@ -59,7 +59,7 @@ public sealed partial class StalledWorkRecovery(
         if (await transaction.LockVideoAsync(videoId, ct) is not null && await transaction.LockJobAsync(jobId, ct) is { } job)
         {
             Log.FanInMissed(logger, jobId);
-            await TaskOutcomes.FanInAsync(transaction, job, videoId, ct);
+            await TaskOutcomes.FanInAsync(transaction, job, ct);
             await transaction.CommitAsync(ct);
         }
     }

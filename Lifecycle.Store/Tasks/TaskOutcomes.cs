@@ -74,7 +74,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                     ct
                 );
                 var runnable = created.Count(each => each.Trigger == TaskTrigger.Created);
-                await transaction.PermitAsync(job.Id, video.Id, runnable, job.TraceParent, ct);
+                await transaction.PermitAsync(job, runnable, ct);
             },
             ct
         );
@@ -92,7 +92,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
             {
                 await WriteEndAsync(transaction, task, TaskTrigger.Completed, TimeSpan.Zero, output, null, ct);
                 await AddEarlyAsync(transaction, task, video, job, early, ct);
-                await FanInAsync(transaction, job, video.Id, ct);
+                await FanInAsync(transaction, job, ct);
             },
             ct
         );
@@ -170,7 +170,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
             async (transaction, video, job) =>
             {
                 await WriteEndAsync(transaction, task, TaskTrigger.Preempted, TimeSpan.Zero, null, null, ct);
-                await transaction.PermitAsync(job.Id, video.Id, 1, job.TraceParent, ct);
+                await transaction.PermitAsync(job, 1, ct);
             },
             ct
         );
@@ -228,7 +228,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     /// Makes the finalizing task runnable when all other tasks of the job are done. It precedes all turns, because it is short and
     /// completes the job.
     /// </summary>
-    internal static async Task FanInAsync(LifecycleTransaction transaction, LockedJob job, Guid videoId, CancellationToken ct)
+    internal static async Task FanInAsync(LifecycleTransaction transaction, LockedJob job, CancellationToken ct)
     {
         var released = await transaction.Connection.ExecuteAsync(
             """
@@ -238,7 +238,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
             [job.Id, TaskLifecycle.Table.NameAfter(TaskState.Waiting, TaskTrigger.InputsDone), TaskQueue.BeforeAllTurns],
             ct
         );
-        await transaction.PermitAsync(job.Id, videoId, released, job.TraceParent, ct);
+        await transaction.PermitAsync(job, released, ct);
     }
 
     private async Task<RunEnd> EndJobAsync(ClaimedTask task, Func<LifecycleTransaction, Task> publish, CancellationToken ct)
@@ -345,7 +345,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
         if (!failure.IsPermanent && delay is { } wait)
         {
             await WriteEndAsync(transaction, task, again, wait, null, failure, ct);
-            await transaction.PermitAsync(job.Id, video.Id, wait == TimeSpan.Zero ? 1 : 0, job.TraceParent, ct);
+            await transaction.PermitAsync(job, wait == TimeSpan.Zero ? 1 : 0, ct);
             return;
         }
 
