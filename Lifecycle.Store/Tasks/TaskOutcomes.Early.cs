@@ -13,9 +13,9 @@ public sealed partial class TaskOutcomes
     public async Task PublishAsync(ClaimedTask task, EarlySegments early, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
-        if (await LockAsync(transaction, task, ct) is var (video, job))
+        if (await LockAsync(transaction, task, ct) is { } run)
         {
-            await AddEarlyAsync(transaction, task, video, job, early, ct);
+            await AddEarlyAsync(run, early, ct);
             await transaction.CommitAsync(ct);
         }
     }
@@ -40,15 +40,10 @@ public sealed partial class TaskOutcomes
     }
 
     /// <summary>The video is locked, so the sequence numbers of its rows have the order of their commits.</summary>
-    private static async Task AddEarlyAsync(
-        LifecycleTransaction transaction,
-        ClaimedTask task,
-        LockedVideo video,
-        LockedJob job,
-        EarlySegments? early,
-        CancellationToken ct
-    )
+    private static async Task AddEarlyAsync(LockedRun run, EarlySegments? early, CancellationToken ct)
     {
+        var (transaction, task, video, job) = run;
+
         // Players get the older version until the new one is READY.
         if (early is null || !early.Part.Tracks.Any() || job.Kind != JobKind.Ingest || video.Version > 0)
         {

@@ -43,14 +43,15 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     public Task<RunEnd> CompletePlanAsync(ClaimedTask task, string output, PlannedWork work, CancellationToken ct) =>
         EndAsync(
             task,
-            async (transaction, video, job) =>
+            async run =>
             {
+                var (transaction, _, video, job) = run;
                 await transaction.Connection.ExecuteAsync(
                     "update videos set source_sha256 = coalesce($2, source_sha256), probe = coalesce($3::jsonb, probe) where id = $1",
                     [video.Id, work.SourceSha256, work.Probe],
                     ct
                 );
-                await WriteEndAsync(transaction, task, TaskTrigger.Completed, TimeSpan.Zero, output, null, ct);
+                await WriteEndAsync(run, TaskTrigger.Completed, TimeSpan.Zero, output, null, ct);
                 var created = work.Tasks.ToList();
                 await transaction.Connection.ExecuteAsync(
                     """
@@ -88,11 +89,11 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     public Task<RunEnd> CompletePartAsync(ClaimedTask task, string output, EarlySegments? early, CancellationToken ct) =>
         EndAsync(
             task,
-            async (transaction, video, job) =>
+            async run =>
             {
-                await WriteEndAsync(transaction, task, TaskTrigger.Completed, TimeSpan.Zero, output, null, ct);
-                await AddEarlyAsync(transaction, task, video, job, early, ct);
-                await FanInAsync(transaction, job, ct);
+                await WriteEndAsync(run, TaskTrigger.Completed, TimeSpan.Zero, output, null, ct);
+                await AddEarlyAsync(run, early, ct);
+                await FanInAsync(run.Transaction, run.Job, ct);
             },
             ct
         );
@@ -135,12 +136,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
 
     /// <summary>Ends a failed run. Schedules another attempt, or puts the task into the dead letter queue.</summary>
     public Task<RunEnd> FailAsync(ClaimedTask task, TaskFailure failure, CancellationToken ct) =>
-        EndAsync(
-            task,
-            (transaction, video, job) =>
-                SpendAttemptAsync(transaction, video, job, task, failure, TaskTrigger.Retried, schedule.DelayAfter(task.Attempt), ct),
-            ct
-        );
+        EndAsync(task, run => SpendAttemptAsync(run, failure, TaskTrigger.Retried, schedule.DelayAfter(task.Attempt), ct), ct);
 
     /// <summary>
     /// Releases the task because a store is unavailable or the disk is full. It runs again after <paramref name="delay"/> without spending
@@ -149,16 +145,15 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     public Task<RunEnd> SnoozeAsync(ClaimedTask task, TimeSpan delay, TaskFailure cause, CancellationToken ct) =>
         EndAsync(
             task,
-            async (transaction, video, job) =>
+            async run =>
             {
-                if (await IsSnoozedTooLongAsync(transaction, task, ct))
+                if (await IsSnoozedTooLongAsync(run, ct))
                 {
-                    var retryAfter = schedule.DelayAfter(task.Attempt);
-                    await SpendAttemptAsync(transaction, video, job, task, cause, TaskTrigger.Retried, retryAfter, ct);
+                    await SpendAttemptAsync(run, cause, TaskTrigger.Retried, schedule.DelayAfter(task.Attempt), ct);
                     return;
                 }
 
-                await WriteEndAsync(transaction, task, TaskTrigger.Snoozed, delay, null, null, ct);
+                await WriteEndAsync(run, TaskTrigger.Snoozed, delay, null, null, ct);
             },
             ct
         );
@@ -167,10 +162,10 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     public Task<RunEnd> PreemptAsync(ClaimedTask task, CancellationToken ct) =>
         EndAsync(
             task,
-            async (transaction, video, job) =>
+            async run =>
             {
-                await WriteEndAsync(transaction, task, TaskTrigger.Preempted, TimeSpan.Zero, null, null, ct);
-                await transaction.PermitAsync(job, 1, ct);
+                await WriteEndAsync(run, TaskTrigger.Preempted, TimeSpan.Zero, null, null, ct);
+                await run.Transaction.PermitAsync(run.Job, 1, ct);
             },
             ct
         );
@@ -197,16 +192,16 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     {
         await using var transaction = await database.BeginAsync(ct);
         if (
-            await LockAsync(transaction, task, ct) is not var (video, job)
+            await LockAsync(transaction, task, ct) is not { } run
             || !await transaction.Connection.ScalarAsync<bool>("select lease_until < now() from tasks where id = $1", [task.TaskId], ct)
         )
         {
             return; // a heartbeat arrived after all
         }
 
-        if (job.State == JobState.Cancelled)
+        if (run.Job.State == JobState.Cancelled)
         {
-            await WriteEndAsync(transaction, task, TaskTrigger.Cancelled, TimeSpan.Zero, null, null, ct);
+            await WriteEndAsync(run, TaskTrigger.Cancelled, TimeSpan.Zero, null, null, ct);
         }
         else
         {
@@ -218,7 +213,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
             );
             // Runs again immediately, because the crash has already cost the lease's duration.
             TimeSpan? delay = schedule.DelayAfter(task.Attempt) is null ? null : TimeSpan.Zero;
-            await SpendAttemptAsync(transaction, video, job, task, failure, TaskTrigger.LeaseExpired, delay, ct);
+            await SpendAttemptAsync(run, failure, TaskTrigger.LeaseExpired, delay, ct);
         }
 
         await transaction.CommitAsync(ct);
@@ -245,18 +240,18 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     {
         var end = await EndAsync(
             task,
-            async (transaction, video, job) =>
+            async run =>
             {
-                if (JobLifecycle.Table.Next(job.State, JobTrigger.LastTaskDone) is null)
+                if (JobLifecycle.Table.Next(run.Job.State, JobTrigger.LastTaskDone) is null)
                 {
-                    await WriteEndAsync(transaction, task, TaskTrigger.Preempted, TimeSpan.Zero, null, null, ct);
+                    await WriteEndAsync(run, TaskTrigger.Preempted, TimeSpan.Zero, null, null, ct);
                     return; // paused while it ran: nothing is published
                 }
 
-                await WriteEndAsync(transaction, task, TaskTrigger.Completed, TimeSpan.Zero, null, null, ct);
-                await publish(transaction);
-                await transaction.MoveAsync(job, video, JobTrigger.LastTaskDone, null, ct);
-                await transaction.SweepAsync(video.Id, ct);
+                await WriteEndAsync(run, TaskTrigger.Completed, TimeSpan.Zero, null, null, ct);
+                await publish(run.Transaction);
+                await run.Transaction.MoveAsync(run.Job, run.Video, JobTrigger.LastTaskDone, null, ct);
+                await run.Transaction.SweepAsync(run.Video.Id, ct);
             },
             ct
         );
@@ -273,34 +268,22 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     }
 
     /// <summary>Ends a run under the locks. If the job was cancelled, the run's result is discarded.</summary>
-    private async Task<RunEnd> EndAsync(
-        ClaimedTask task,
-        Func<LifecycleTransaction, LockedVideo, LockedJob, Task> end,
-        CancellationToken ct
-    )
+    private async Task<RunEnd> EndAsync(ClaimedTask task, Func<LockedRun, Task> end, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
-        if (await LockAsync(transaction, task, ct) is not var (video, job))
+        if (await LockAsync(transaction, task, ct) is not { } run)
         {
             return RunEnd.LeaseLost;
         }
 
-        await (
-            job.State == JobState.Cancelled
-                ? WriteEndAsync(transaction, task, TaskTrigger.Cancelled, TimeSpan.Zero, null, null, ct)
-                : end(transaction, video, job)
-        );
+        await (run.Job.State == JobState.Cancelled ? WriteEndAsync(run, TaskTrigger.Cancelled, TimeSpan.Zero, null, null, ct) : end(run));
         await transaction.CommitAsync(ct);
         return RunEnd.Committed;
     }
 
     /// <summary>Locks video, job and task.</summary>
-    /// <returns>The video and the job, or <see langword="null"/> if the lease was lost.</returns>
-    private static async Task<(LockedVideo Video, LockedJob Job)?> LockAsync(
-        LifecycleTransaction transaction,
-        ClaimedTask task,
-        CancellationToken ct
-    )
+    /// <returns>Null if the lease was lost.</returns>
+    private static async Task<LockedRun?> LockAsync(LifecycleTransaction transaction, ClaimedTask task, CancellationToken ct)
     {
         if (
             await transaction.LockVideoAsync(task.VideoId, ct) is not { } video
@@ -315,41 +298,39 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
             [task.TaskId],
             ct
         );
-        return token == task.LeaseToken ? (video, job) : null;
+        return token == task.LeaseToken ? new(transaction, task, video, job) : null;
     }
 
     /// <summary>Counts from the first postponed run since a run ended in any other way. Preempted runs do not count as ended.</summary>
-    private static Task<bool> IsSnoozedTooLongAsync(LifecycleTransaction transaction, ClaimedTask task, CancellationToken ct) =>
-        transaction.Connection.ScalarAsync<bool>(
+    private static Task<bool> IsSnoozedTooLongAsync(LockedRun run, CancellationToken ct) =>
+        run.Transaction.Connection.ScalarAsync<bool>(
             """
             select min(started_at) < now() - $2 from task_runs where task_id = $1 and outcome = 'Snoozed' and lease_token > coalesce(
                 (select max(lease_token) from task_runs where task_id = $1 and outcome not in ('Snoozed', 'Preempted')), 0)
             """,
-            [task.TaskId, MaxSnoozeTime],
+            [run.Task.TaskId, MaxSnoozeTime],
             ct
         );
 
     /// <param name="again">Retried or LeaseExpired.</param>
     /// <param name="delay">Time until the next attempt, or <see langword="null"/> if this was the last one.</param>
     private static async Task SpendAttemptAsync(
-        LifecycleTransaction transaction,
-        LockedVideo video,
-        LockedJob job,
-        ClaimedTask task,
+        LockedRun run,
         TaskFailure failure,
         TaskTrigger again,
         TimeSpan? delay,
         CancellationToken ct
     )
     {
+        var (transaction, task, video, job) = run;
         if (!failure.IsPermanent && delay is { } wait)
         {
-            await WriteEndAsync(transaction, task, again, wait, null, failure, ct);
+            await WriteEndAsync(run, again, wait, null, failure, ct);
             await transaction.PermitAsync(job, wait == TimeSpan.Zero ? 1 : 0, ct);
             return;
         }
 
-        await WriteEndAsync(transaction, task, TaskTrigger.Exhausted, TimeSpan.Zero, null, failure, ct);
+        await WriteEndAsync(run, TaskTrigger.Exhausted, TimeSpan.Zero, null, failure, ct);
         if (await transaction.MoveAsync(job, video, JobTrigger.TaskFailed, failure, ct) == TransitionOutcome.Moved)
         {
             await transaction.Connection.ExecuteAsync(
@@ -365,8 +346,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     }
 
     private static Task WriteEndAsync(
-        LifecycleTransaction transaction,
-        ClaimedTask task,
+        LockedRun run,
         TaskTrigger trigger,
         TimeSpan delay,
         string? output,
@@ -376,11 +356,11 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     {
         var next = TaskLifecycle.Table.Next(TaskState.Leased, trigger)
             ?? throw new InvalidOperationException($"A leased task does not allow {trigger}.");
-        return transaction.Connection.ExecuteAsync(
+        return run.Transaction.Connection.ExecuteAsync(
             EndRun,
             [
-                task.TaskId,
-                task.LeaseToken,
+                run.Task.TaskId,
+                run.Task.LeaseToken,
                 TaskLifecycle.Table.NameOf(next),
                 trigger is TaskTrigger.Retried or TaskTrigger.LeaseExpired ? 1 : 0, // attempts spent
                 delay,
@@ -394,4 +374,6 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
             ct
         );
     }
+
+    private sealed record LockedRun(LifecycleTransaction Transaction, ClaimedTask Task, LockedVideo Video, LockedJob Job);
 }
