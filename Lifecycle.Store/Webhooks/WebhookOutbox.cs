@@ -14,52 +14,40 @@ public static class WebhookOutbox
 
     /// <summary>Notifies an account's webhooks.</summary>
     /// <param name="name">One of <see cref="WebhookEvents"/>.</param>
-    public static async Task PublishAsync<T>(
+    public static Task PublishAsync<T>(
         LifecycleTransaction transaction,
         Guid ownerId,
         string name,
         T data,
         JsonTypeInfo<T> json,
         CancellationToken ct
-    )
-    {
-        var found = await transaction.Connection.FirstAsync(
-            $"select {WebhooksOf("$1")}",
-            [ownerId, WebhookEvents.KeyOf(name)],
-            row => new Found<T>(data, row.GetDateTime(0), row.GetFieldValue<Guid[]>(1)),
-            ct
-        );
-        await WriteAsync(transaction, found, name, json, null, ct);
-    }
+    ) => WriteAsync(transaction, name, $"select {WebhooksOf("$1")}", [ownerId, WebhookEvents.KeyOf(name)], _ => data, json, null, ct);
 
     /// <summary>Reports one of the video events in <see cref="WebhookEvents"/>.</summary>
-    internal static async Task VideoChangedAsync(
+    internal static Task VideoChangedAsync(
         LifecycleTransaction transaction,
         Guid videoId,
         string name,
         VideoState state,
         string? traceParent,
         CancellationToken ct
-    )
-    {
-        var found = await transaction.Connection.FirstAsync(
+    ) =>
+        WriteAsync(
+            transaction,
+            name,
             $"select v.file_name, v.source_bytes, v.failure_reason, {WebhooksOf("v.owner_id")} from videos v where v.id = $1",
             [videoId, WebhookEvents.KeyOf(name)],
-            row => new Found<VideoEventData>(
-                new(
-                    videoId,
-                    row.GetNullable<string>(0),
-                    row.GetNullable<long?>(1),
-                    VideoLifecycle.StatusOf(state),
-                    row.GetNullable<string>(2)
-                ),
-                row.GetDateTime(3),
-                row.GetFieldValue<Guid[]>(4)
+            row => new VideoEventData(
+                videoId,
+                row.GetNullable<string>(0),
+                row.GetNullable<long?>(1),
+                VideoLifecycle.StatusOf(state),
+                row.GetNullable<string>(2)
             ),
+            WebhookJson.Default.VideoEventData,
+            traceParent,
             ct
         );
-        await WriteAsync(transaction, found, name, WebhookJson.Default.VideoEventData, traceParent, ct);
-    }
 
     /// <summary>Reports a transition of a job.</summary>
     internal static async Task JobChangedAsync(
@@ -76,24 +64,23 @@ public static class WebhookOutbox
         }
 
         // A start time from an earlier transaction means that a paused job is resuming.
-        var found = await transaction.Connection.FirstAsync(
+        await WriteAsync(
+            transaction,
+            name,
             $"""
             select {JobEventRow.Columns}, {WebhooksOf("v.owner_id")}
             from jobs j join videos v on v.id = j.video_id where j.id = $1 and ($3 or j.started_at = now())
             """,
             [jobId, WebhookEvents.KeyOf(name), name != WebhookEvents.JobStarted],
-            row => new Found<JobEventData>(
-                JobEventRow.Map(row),
-                row.GetDateTime(JobEventRow.Count),
-                row.GetFieldValue<Guid[]>(JobEventRow.Count + 1)
-            ),
+            JobEventRow.Map,
+            WebhookJson.Default.JobEventData,
+            traceParent,
             ct
         );
-        await WriteAsync(transaction, found, name, WebhookJson.Default.JobEventData, traceParent, ct);
     }
 
     /// <summary>Reports one of the stream events in <see cref="WebhookEvents"/>.</summary>
-    internal static async Task StreamAsync(
+    internal static Task StreamAsync(
         LifecycleTransaction transaction,
         string name,
         string streamId,
@@ -101,54 +88,56 @@ public static class WebhookOutbox
         string? reason,
         string? traceParent,
         CancellationToken ct
-    )
-    {
-        var found = await transaction.Connection.FirstAsync(
+    ) =>
+        WriteAsync(
+            transaction,
+            name,
             $"select s.title, s.video_id, {WebhooksOf("s.owner_id")} from streams s where s.id = $1",
             [streamId, WebhookEvents.KeyOf(name)],
-            row => new Found<StreamEventData>(
-                new(streamId, row.GetString(0), StreamLifecycle.Table.NameOf(status), reason, row.GetGuid(1)),
-                row.GetDateTime(2),
-                row.GetFieldValue<Guid[]>(3)
-            ),
+            row => new StreamEventData(streamId, row.GetString(0), StreamLifecycle.Table.NameOf(status), reason, row.GetGuid(1)),
+            WebhookJson.Default.StreamEventData,
+            traceParent,
             ct
         );
-        await WriteAsync(transaction, found, name, WebhookJson.Default.StreamEventData, traceParent, ct);
-    }
 
     /// <summary>Alerts the operators through all subscribed webhooks of admins.</summary>
-    internal static async Task AlertAsync(
-        LifecycleTransaction transaction,
-        SystemAlertData alert,
-        string? traceParent,
-        CancellationToken ct
-    )
-    {
-        var found = await transaction.Connection.FirstAsync(
+    internal static Task AlertAsync(LifecycleTransaction transaction, SystemAlertData alert, string? traceParent, CancellationToken ct) =>
+        WriteAsync(
+            transaction,
+            WebhookEvents.SystemAlert,
             $"""
             select now(), array(
                 select w.id from webhooks w join users u on u.id = w.owner_id where u.role = $1 and u.closed_at is null and {Listens})
             """,
             ["admin", WebhookEvents.KeyOf(WebhookEvents.SystemAlert)],
-            row => new Found<SystemAlertData>(alert, row.GetDateTime(0), row.GetFieldValue<Guid[]>(1)),
+            _ => alert,
+            WebhookJson.Default.SystemAlertData,
+            traceParent,
             ct
         );
-        await WriteAsync(transaction, found, WebhookEvents.SystemAlert, WebhookJson.Default.SystemAlertData, traceParent, ct);
-    }
 
     /// <summary>SQL: the time, and the ids of an owner's subscribed webhooks.</summary>
     private static string WebhooksOf(string owner) => $"now(), array(select w.id from webhooks w where w.owner_id = {owner} and {Listens})";
 
     /// <summary>Writes rows only for webhooks that still exist, because a concurrent deletion must not make the transition fail.</summary>
+    /// <param name="sql">Selects what <paramref name="map"/> reads, and last the two columns of <see cref="WebhooksOf"/>.</param>
     private static async Task WriteAsync<T>(
         LifecycleTransaction transaction,
-        Found<T>? found,
         string name,
+        string sql,
+        object?[] parameters,
+        Func<NpgsqlDataReader, T> map,
         JsonTypeInfo<T> json,
         string? traceParent,
         CancellationToken ct
     )
     {
+        var found = await transaction.Connection.FirstAsync(
+            sql,
+            parameters,
+            row => new Found<T>(map(row), row.GetDateTime(row.FieldCount - 2), row.GetFieldValue<Guid[]>(row.FieldCount - 1)),
+            ct
+        );
         if (found is not { Webhooks.Length: > 0 })
         {
             return;
