@@ -173,7 +173,7 @@ public sealed partial class ObjectStore
     /// </summary>
     public async Task<IReadOnlyList<(string Key, string Id)>> ListUploadsAsync(string prefix, CancellationToken ct)
     {
-        var listed = await s3.ListMultipartUploadsAsync(new ListMultipartUploadsRequest { BucketName = bucket.Name, Prefix = prefix }, ct);
+        var listed = await s3.ListMultipartUploadsAsync(bucket.Name, prefix, ct);
         return [.. (listed.MultipartUploads ?? []).Select(upload => (upload.Key, upload.UploadId))];
     }
 
@@ -182,35 +182,12 @@ public sealed partial class ObjectStore
     {
         try
         {
-            await s3.AbortMultipartUploadAsync(
-                new AbortMultipartUploadRequest
-                {
-                    BucketName = bucket.Name,
-                    Key = key,
-                    UploadId = uploadId,
-                },
-                ct
-            );
+            await s3.AbortMultipartUploadAsync(bucket.Name, key, uploadId, ct);
         }
         catch (AmazonS3Exception exception) when (exception.StatusCode == HttpStatusCode.NotFound)
         {
             // Already removed.
         }
-    }
-
-    private async Task PutPartsAsync(string key, string path, CancellationToken ct)
-    {
-        await using FileStream file = new(
-            path,
-            new FileStreamOptions
-            {
-                Mode = FileMode.Open,
-                Access = FileAccess.Read,
-                BufferSize = 0,
-                Options = FileOptions.Asynchronous | FileOptions.SequentialScan,
-            }
-        );
-        await PutStreamAsync(key, file, null, ct);
     }
 
     /// <param name="buffer">Has room for a part, and contains the first <paramref name="filled"/> bytes.</param>

@@ -48,7 +48,7 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
     {
         try
         {
-            await s3.PutBucketAsync(new PutBucketRequest { BucketName = bucket.Name }, ct);
+            await s3.PutBucketAsync(bucket.Name, ct);
         }
         catch (AmazonS3Exception exception) when (exception.ErrorCode is "BucketAlreadyOwnedByYou" or "BucketAlreadyExists")
         {
@@ -61,9 +61,7 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
     {
         try
         {
-            return (
-                await s3.GetObjectMetadataAsync(new GetObjectMetadataRequest { BucketName = bucket.Name, Key = key }, ct)
-            ).ContentLength;
+            return (await s3.GetObjectMetadataAsync(bucket.Name, key, ct)).ContentLength;
         }
         catch (AmazonS3Exception exception) when (exception.StatusCode == HttpStatusCode.NotFound)
         {
@@ -77,7 +75,11 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
         var bytes = new FileInfo(path).Length;
         if (bytes > SinglePutBytes)
         {
-            await PutPartsAsync(key, path, ct); // files of this size are not served: their type does not matter
+            await using FileStream file = new(
+                path,
+                new FileStreamOptions { BufferSize = 0, Options = FileOptions.Asynchronous | FileOptions.SequentialScan }
+            );
+            await PutStreamAsync(key, file, null, ct); // files of this size are not served: their type does not matter
             return;
         }
 
