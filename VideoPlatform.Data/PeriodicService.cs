@@ -67,24 +67,15 @@ public static class PeriodicServices
         Func<T, CancellationToken, Task> pass,
         bool isKept = false
     )
-        where T : notnull =>
-        services.AddPeriodicService(name, _ => every, provider => isKept ? null : provider.GetService<PollPace>(), pass);
+        where T : notnull => services.AddPeriodicService(name, _ => every, pass, isKept);
 
-    /// <summary>The same, with an interval from the configuration, which is always kept.</summary>
+    /// <summary>The same, with an interval from the configuration, which is kept by default.</summary>
     public static IServiceCollection AddPeriodicService<T>(
         this IServiceCollection services,
         string name,
         Func<IServiceProvider, TimeSpan> every,
-        Func<T, CancellationToken, Task> pass
-    )
-        where T : notnull => services.AddPeriodicService(name, every, _ => null, pass);
-
-    private static IServiceCollection AddPeriodicService<T>(
-        this IServiceCollection services,
-        string name,
-        Func<IServiceProvider, TimeSpan> every,
-        Func<IServiceProvider, PollPace?> pace,
-        Func<T, CancellationToken, Task> pass
+        Func<T, CancellationToken, Task> pass,
+        bool isKept = true
     )
         where T : notnull =>
         // AddHostedService would register the type only once.
@@ -94,7 +85,7 @@ public static class PeriodicServices
             return new PeriodicService(
                 name,
                 every(provider),
-                pace(provider),
+                isKept ? null : provider.GetService<PollPace>(),
                 ct => pass(worker, ct),
                 provider.GetRequiredService<TimeProvider>(),
                 provider.GetRequiredService<ILogger<PeriodicService>>()

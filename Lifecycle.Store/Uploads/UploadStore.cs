@@ -35,10 +35,6 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
     public Task<bool> IsTakenAsync(Guid videoId, CancellationToken ct) =>
         database.Source.ScalarAsync<bool>("select exists (select from videos where id = $1)", [videoId], ct);
 
-    /// <summary>Begins an upload without an upload token.</summary>
-    public Task<long> BeginAsync(Guid videoId, Guid? ownerId, string? client, string? fileName, bool isPartial, CancellationToken ct) =>
-        BeginAsync(videoId, ownerId, client, fileName, isPartial, null, ct);
-
     /// <param name="ownerId">Null if the upload has no account.</param>
     /// <param name="client">Identifies a sender without an account, for quotas and fair scheduling. Null if unknown.</param>
     /// <param name="isPartial">A partial tus upload does not count as a video.</param>

@@ -145,7 +145,7 @@ internal static class ApiBench
                     null,
                     null
                 );
-                var uploadToken = await uploads.BeginAsync(session.VideoId, user, null, "large.mp4", isPartial: false, token);
+                var uploadToken = await uploads.BeginAsync(session.VideoId, user, null, "large.mp4", isPartial: false, use: null, token);
                 var s3 = await objects.BeginUploadAsync(ObjectKeys.Source(session.VideoId), token);
                 await sessions.OpenAsync(session, uploadToken, s3, _life, _life, token);
                 return Results.Json(await sessions.FindAsync(session.Id, token), statusCode: StatusCodes.Status201Created);

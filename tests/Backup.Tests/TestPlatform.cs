@@ -167,7 +167,7 @@ internal sealed class TestPlatform : IAsyncDisposable
         var (uploads, tasks, outcomes) = (Store.Get<UploadStore>(), Store.Get<TaskQueue>(), Store.Get<TaskOutcomes>());
         var id = Guid.CreateVersion7();
         var content = RandomNumberGenerator.GetBytes(bytes);
-        var token = await uploads.BeginAsync(id, null, null, "a.mp4", isPartial: false, Ct);
+        var token = await uploads.BeginAsync(id, null, null, "a.mp4", isPartial: false, use: null, Ct);
         await Objects.PutAsync(ObjectKeys.Source(id), new MemoryStream(content), Ct);
         await uploads.BytesSentAsync(id, token, bytes, SHA256.HashData(content), Ct);
         await uploads.VerifiedAsync(id, Ct);

@@ -63,7 +63,7 @@ public sealed class IdempotencyTests(SharedStore shared) : IClassFixture<SharedS
         await Keys.ClaimAsync(Scope, _key, stalled, Ct);
         await LapseAsync();
         await BeginAsync();
-        await Uploads.BeginAsync(stalled, null, null, "a.mp4", isPartial: false, Ct);
+        await Uploads.BeginAsync(stalled, null, null, "a.mp4", isPartial: false, use: null, Ct);
         Assert.False(await Keys.RenewAsync(Scope, _key, stalled, Ct));
     }
 
@@ -104,7 +104,7 @@ public sealed class IdempotencyTests(SharedStore shared) : IClassFixture<SharedS
     {
         var (outcome, video) = await TakeAsync();
         Assert.Equal(KeyOutcome.Claimed, outcome);
-        return (video, await Uploads.BeginAsync(video, null, null, "a.mp4", isPartial: false, Ct));
+        return (video, await Uploads.BeginAsync(video, null, null, "a.mp4", isPartial: false, use: null, Ct));
     }
 
     private async Task<(KeyOutcome Outcome, Guid Video)> TakeAsync()

@@ -14,7 +14,7 @@ internal static class Uploads
     {
         var (uploads, video) = (store.Get<UploadStore>(), Guid.CreateVersion7());
         await store.Get<ObjectStore>().PutFileAsync(ObjectKeys.Source(video), path, "video/mp4", Ct);
-        var token = await uploads.BeginAsync(video, null, null, Path.GetFileName(path), isPartial: false, Ct);
+        var token = await uploads.BeginAsync(video, null, null, Path.GetFileName(path), isPartial: false, use: null, Ct);
         await using var file = File.OpenRead(path);
         Assert.Equal(
             TransitionOutcome.Moved,

@@ -186,7 +186,7 @@ public sealed class QuotaTests(Servers servers) : IAsyncLifetime
             foreach (var first in (bool[])[true, false])
             {
                 var refusal = await Assert.ThrowsAsync<QuotaExceededException>(() =>
-                    host.Get<UploadStore>().BeginAsync(Guid.CreateVersion7(), id, null, null, isPartial: false, Ct)
+                    host.Get<UploadStore>().BeginAsync(Guid.CreateVersion7(), id, null, null, isPartial: false, use: null, Ct)
                 );
                 Assert.Equal(first, refusal.IsFirst);
             }
@@ -230,7 +230,7 @@ public sealed class QuotaTests(Servers servers) : IAsyncLifetime
             id,
             $"{id}@example.com"
         );
-        await _store.Get<UploadStore>().BeginAsync(video, id, null, null, isPartial: false, Ct);
+        await _store.Get<UploadStore>().BeginAsync(video, id, null, null, isPartial: false, use: null, Ct);
         return (id, video);
     }
 
