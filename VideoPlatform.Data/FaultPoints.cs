@@ -10,21 +10,17 @@ namespace VideoPlatform.Data;
 /// <c>FaultPoints:Directory</c>. A file with the point's name arms it once, for one process. Its text is <c>kill</c>, <c>stop</c>
 /// (SIGSTOP), <c>fail</c> or <c>delay SECONDS</c>. After use it is renamed to <c>POINT.PID.hit</c>.
 /// </summary>
-public sealed partial class FaultPoints
+public sealed partial class FaultPoints(
+    IConfiguration configuration,
+    IHostEnvironment environment,
+    TimeProvider time,
+    ILogger<FaultPoints> logger
+)
 {
     private const int SigKill = 9;
     private const int SigStop = 19;
 
-    private readonly string? _directory;
-    private readonly TimeProvider _time;
-    private readonly ILogger<FaultPoints> _logger;
-
-    public FaultPoints(IConfiguration configuration, IHostEnvironment environment, TimeProvider time, ILogger<FaultPoints> logger)
-    {
-        _directory = environment.IsDevelopment() ? configuration["FaultPoints:Directory"] : null;
-        _time = time;
-        _logger = logger;
-    }
+    private readonly string? _directory = environment.IsDevelopment() ? configuration["FaultPoints:Directory"] : null;
 
     /// <summary>Passes the point. Returns immediately unless a test has armed it.</summary>
     /// <exception cref="IOException">The armed text is <c>fail</c>.</exception>
@@ -41,7 +37,7 @@ public sealed partial class FaultPoints
             return;
         }
 
-        Log.FaultTaken(_logger, point, action);
+        Log.FaultTaken(logger, point, action);
         switch (action.Split(' '))
         {
             case ["kill"]:
@@ -51,7 +47,7 @@ public sealed partial class FaultPoints
                 _ = Kill(Environment.ProcessId, SigStop);
                 break;
             case ["delay", var seconds]:
-                await Task.Delay(TimeSpan.FromSeconds(double.Parse(seconds)), _time, ct);
+                await Task.Delay(TimeSpan.FromSeconds(double.Parse(seconds)), time, ct);
                 break;
             default:
                 throw new IOException($"Fault point {point}: {action}");

@@ -23,34 +23,26 @@ internal sealed record CutSegment(TrackInit Init, long Start, long Length, ReadO
 /// Cuts all tracks at the same times: the picture at its key frames, the sound at the next frame. A set is finished when every track has a
 /// sample after it.
 /// </summary>
-internal sealed class SegmentCutter
+/// <param name="inits">Video tracks first, then the audio track.</param>
+/// <param name="origin">
+/// Times must increase over all generations: ffmpeg's players drop media that goes back in time, even after a declared discontinuity.
+/// </param>
+internal sealed class SegmentCutter(IReadOnlyList<TrackInit> inits, LiveRate rate, GenerationStart origin)
 {
     /// <summary>Segments that one track can be ahead of another. With more, the other track has stopped.</summary>
     private const int MaxAhead = 30;
 
-    private readonly IReadOnlyList<Track> _tracks;
-    private readonly long _segmentTicks;
-    private readonly GenerationStart _origin;
-    private int _next;
+    private readonly IReadOnlyList<Track> _tracks =
+    [
+        .. inits.Select(init =>
+            init.Codecs.StartsWith("avc1", StringComparison.Ordinal)
+                ? new Track(init, IsPicture: true, Slack: (long)(init.Timescale / rate.PerSecond / 2))
+                : new(init, IsPicture: false, Slack: 0)
+        ),
+    ];
 
-    /// <param name="inits">Video tracks first, then the audio track.</param>
-    /// <param name="rate">Frame rate of the picture.</param>
-    /// <param name="origin">
-    /// Times must increase over all generations: ffmpeg's players drop media that goes back in time, even after a declared discontinuity.
-    /// </param>
-    public SegmentCutter(IReadOnlyList<TrackInit> inits, LiveRate rate, GenerationStart origin)
-    {
-        _origin = origin;
-        _segmentTicks = rate.SegmentTicks;
-        _tracks =
-        [
-            .. inits.Select(init =>
-                init.Codecs.StartsWith("avc1", StringComparison.Ordinal)
-                    ? new Track(init, IsPicture: true, Slack: (long)(init.Timescale / rate.PerSecond / 2))
-                    : new(init, IsPicture: false, Slack: 0)
-            ),
-        ];
-    }
+    private readonly long _segmentTicks = rate.SegmentTicks;
+    private int _next;
 
     public void Add(uint track, IReadOnlyList<Sample> samples)
     {
@@ -101,7 +93,7 @@ internal sealed class SegmentCutter
         }
         var end = count < 0 ? samples[^1].Presentation + samples[^1].Duration : track.Waiting[count].Presentation;
         track.Waiting.RemoveRange(0, samples.Count);
-        var shift = _origin.MediaMilliseconds * track.Init.Timescale / 1000; // whole in the encoder's timescales, 90000 and 48000
+        var shift = origin.MediaMilliseconds * track.Init.Timescale / 1000; // whole in the encoder's timescales, 90000 and 48000
         var placed = samples.ConvertAll(sample => sample with { Presentation = shift + sample.Presentation });
         var (content, _) = SegmentWriter.Write(
             LiveInit.TrackId,
