@@ -43,7 +43,7 @@ public sealed class StateTable<TState, TTrigger>
     /// <summary>Returns the first state of an entity that <paramref name="trigger"/> creates.</summary>
     /// <exception cref="ArgumentException">The trigger creates no entity.</exception>
     public TState Initial(TTrigger trigger) =>
-        Transitions.FirstOrDefault(t => t.From is null && EqualityComparer<TTrigger>.Default.Equals(t.Trigger, trigger))?.To
+        Transitions.FirstOrDefault(t => t.From is null && t.Trigger.Equals(trigger))?.To
         ?? throw new ArgumentException($"{trigger} does not create anything.", nameof(trigger));
 
     /// <summary>Returns the name of the first state of an entity that <paramref name="trigger"/> creates.</summary>
@@ -54,18 +54,14 @@ public sealed class StateTable<TState, TTrigger>
 
     /// <summary>Returns the triggers that <paramref name="state"/> allows, as listed in a 409 response.</summary>
     public IReadOnlyList<TTrigger> AllowedIn(TState state) =>
-        [.. Transitions.Where(t => t.From is { } from && EqualityComparer<TState>.Default.Equals(from, state)).Select(t => t.Trigger)];
+        [.. Transitions.Where(t => t.From is { } from && from.Equals(state)).Select(t => t.Trigger)];
 
     /// <summary>
     /// Says why a transition is not in the table: the entity is already where <paramref name="trigger"/> leads, or its state does not allow
     /// it.
     /// </summary>
     public TransitionOutcome Refusal(TState state, TTrigger trigger) =>
-        Transitions.Any(t =>
-            t.From is not null
-            && EqualityComparer<TTrigger>.Default.Equals(t.Trigger, trigger)
-            && EqualityComparer<TState>.Default.Equals(t.To, state)
-        )
+        Transitions.Any(t => t.From is not null && t.Trigger.Equals(trigger) && t.To.Equals(state))
             ? TransitionOutcome.AlreadyThere
             : TransitionOutcome.NotAllowed;
 

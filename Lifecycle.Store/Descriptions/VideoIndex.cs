@@ -71,10 +71,7 @@ public sealed class VideoIndex(LifecycleDatabase database)
     {
         await using var transaction = await database.BeginAsync(ct);
         var connection = transaction.Connection;
-        if (
-            await connection.FirstAsync("select below from unindexed_videos for update skip locked", [], row => (Guid?)row.GetGuid(0), ct)
-            is not { } below
-        )
+        if (await connection.ScalarAsync<Guid?>("select below from unindexed_videos for update skip locked", [], ct) is not { } below)
         {
             return false;
         }

@@ -47,10 +47,9 @@ public sealed class UploadLocks(LifecycleDatabase database, UploadStore uploads)
     }
 
     public async Task<LockHeartbeat> RenewAsync(Guid id, long token, CancellationToken ct) =>
-        await database.Source.FirstAsync(
+        await database.Source.ScalarAsync<bool?>(
             "update upload_sessions set lock_until = now() + $3 where id = $1 and lock_token = $2 returning lock_wanted",
             [id, token, Lease],
-            row => (bool?)row.GetBoolean(0),
             ct
         ) switch
         {
