@@ -22,7 +22,6 @@ public sealed class StateTable<TState, TTrigger>
     private readonly FrozenDictionary<string, TState> _states;
 
     /// <param name="name">Returns a state's name in the database and on the wire.</param>
-    /// <param name="transitions">Every allowed transition.</param>
     public StateTable(Func<TState, string> name, IReadOnlyList<Transition<TState, TTrigger>> transitions)
     {
         Transitions = transitions;
@@ -75,7 +74,6 @@ public sealed class StateTable<TState, TTrigger>
     public TState Parse(string name) => Find(name) ?? throw new FormatException($"'{name}' is not a known {typeof(TState).Name}.");
 }
 
-/// <summary>The result of an attempted transition.</summary>
 public enum TransitionOutcome
 {
     /// <summary>The transition was made. It is durable once its transaction commits.</summary>

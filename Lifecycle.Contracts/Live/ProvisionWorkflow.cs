@@ -16,7 +16,6 @@ public enum WorkflowState
     WorkflowFailed,
 }
 
-/// <summary>The result of a workflow step.</summary>
 public enum StepOutcome
 {
     Started,

@@ -54,7 +54,6 @@ public enum Extent
 public sealed record StoredObject(string Key, long Bytes, string Sha256, string ContentType);
 
 /// <summary>One CMAF segment: a moof box and its mdat, which starts with a sync sample.</summary>
-/// <param name="Object">Where it is stored.</param>
 /// <param name="Start">Decode time of the first sample (tfdt), in the track's timescale.</param>
 /// <param name="Duration">Sum of the sample durations, in the track's timescale.</param>
 /// <param name="Samples">Number of samples (video frames or audio access units).</param>
@@ -115,7 +114,6 @@ public sealed record AudioRendition : Track
 
 /// <summary>Preview images: one sprite and the WebVTT file that maps times to its tiles.</summary>
 /// <param name="Sprite">The JPEG sprite.</param>
-/// <param name="Rows">Number of rows.</param>
 /// <param name="TileWidth">Width of a tile in pixels.</param>
 /// <param name="TileHeight">Height of a tile in pixels.</param>
 /// <param name="Count">Tiles in use.</param>

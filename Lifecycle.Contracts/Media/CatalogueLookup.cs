@@ -1,6 +1,5 @@
 namespace Lifecycle.Contracts.Media;
 
-/// <summary>Finds objects in a catalogue.</summary>
 public static class CatalogueLookup
 {
     extension(Catalogue catalogue)

@@ -6,8 +6,6 @@ namespace Lifecycle.Store.Descriptions;
 public sealed record RenditionSummary(string Name, int Width, int Height, int Bitrate);
 
 /// <summary>What lists show of the version that is streamed. The whole catalogue can have megabytes.</summary>
-/// <param name="Poster">Whether there is a poster.</param>
-/// <param name="Storyboard">Whether there is a storyboard.</param>
 /// <param name="Renditions">Best first.</param>
 public sealed record ServedVersion(bool Poster, bool Storyboard, IReadOnlyList<RenditionSummary> Renditions)
 {

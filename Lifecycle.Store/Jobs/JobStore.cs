@@ -81,7 +81,6 @@ public enum JobCreation
 /// <summary>The result of a transition, with the job's current state.</summary>
 public sealed record JobTransition(TransitionOutcome Outcome, JobState State);
 
-/// <summary>Creates, reads, lists, pauses, resumes, cancels and deletes jobs.</summary>
 public sealed class JobStore(LifecycleDatabase database)
 {
     /// <summary>Maximum number of open jobs per video. More would indicate a client in a loop.</summary>

@@ -15,7 +15,6 @@ public sealed record RateLimit(string Policy, double PerSecond, int Burst)
     public TimeSpan Window => Burst * Cost;
 }
 
-/// <summary>The answer to a request for a token.</summary>
 /// <param name="Debt">Time until the bucket is full again.</param>
 public sealed record RateDecision(RateLimit Limit, bool Admitted, TimeSpan Debt)
 {

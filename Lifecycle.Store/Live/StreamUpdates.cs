@@ -1,6 +1,5 @@
 namespace Lifecycle.Store.Live;
 
-/// <summary>The result of a reported status.</summary>
 /// <param name="Status">The stream's current status.</param>
 /// <param name="At">When the stream reached that status.</param>
 public sealed record StreamUpdate(TransitionOutcome Outcome, StreamStatus Status, DateTime At)

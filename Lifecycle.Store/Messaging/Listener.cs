@@ -13,7 +13,6 @@ public sealed record EventSubscription<T>(string Name, string RoutingKey, string
     public string Exchange { get; init; } = Topology.VideoEvents;
 }
 
-/// <summary>What listeners of all message types have in common.</summary>
 public interface IListener
 {
     /// <summary>Whether messages arrive, and its handlers know that.</summary>

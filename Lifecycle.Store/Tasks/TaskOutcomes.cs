@@ -5,7 +5,6 @@ using Lifecycle.Store.Transitions;
 
 namespace Lifecycle.Store.Tasks;
 
-/// <summary>The result of an attempt to end a run.</summary>
 public enum RunEnd
 {
     Committed,

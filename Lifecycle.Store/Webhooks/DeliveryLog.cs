@@ -19,7 +19,6 @@ public sealed record Delivery(
     string? Error
 );
 
-/// <param name="IsRunning">Whether the attempt is in progress.</param>
 public sealed record DeliveryAttempt(DateTimeOffset At, int? Status, int? LatencyMs, string? Error, bool IsRunning);
 
 /// <param name="Payload">The bytes that are sent.</param>

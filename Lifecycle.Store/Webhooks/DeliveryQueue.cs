@@ -46,7 +46,6 @@ public sealed class DeliveryQueue(LifecycleDatabase database)
     /// <paramref name="perOwner"/> of an account at a time, so slow receivers delay only their owner's deliveries.
     /// </summary>
     /// <param name="sending">The number of deliveries that this process is already sending, by webhook.</param>
-    /// <param name="most">The maximum number of deliveries to claim.</param>
     public async Task<IReadOnlyList<ClaimedDelivery>> ClaimAsync(
         IReadOnlyDictionary<Guid, int> sending,
         int perWebhook,

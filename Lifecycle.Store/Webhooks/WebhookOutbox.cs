@@ -49,7 +49,6 @@ public static class WebhookOutbox
             ct
         );
 
-    /// <summary>Reports a transition of a job.</summary>
     internal static async Task JobChangedAsync(
         LifecycleTransaction transaction,
         Guid jobId,

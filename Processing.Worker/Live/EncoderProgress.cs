@@ -8,7 +8,6 @@ internal sealed class EncoderProgress(TimeProvider time)
     /// <summary>Plan of the current generation, or <see langword="null"/> before the first input was probed.</summary>
     public LivePlan? Plan { get; set; }
 
-    /// <summary>True if the connection has produced a segment.</summary>
     public bool HasSegments => _hasSegments;
 
     public TimeSpan SinceLast => time.GetElapsedTime(Volatile.Read(ref _last));

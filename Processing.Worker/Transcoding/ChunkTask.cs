@@ -14,7 +14,6 @@ public sealed class ChunkTask(
     TimeProvider time
 ) : ITaskHandler
 {
-    /// <summary>Ordinal of a job's first chunk task.</summary>
     private const int FirstOrdinal = 2;
 
     public async Task<RunEnd> RunAsync(TaskContext context)

@@ -6,7 +6,6 @@ using Storage.Protocol;
 
 namespace Processing.Worker.Transcoding;
 
-/// <summary>Settings of the media engine for each kind of job.</summary>
 internal static class JobSettings
 {
     /// <summary>
