@@ -1,19 +1,10 @@
 using System.Runtime.CompilerServices;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Storage.Protocol;
 using Storage.Protocol.Chunks;
 
 namespace VideoPlatform.Backup;
 
 internal sealed record NodeAddress(string Id, string Url);
-
-/// <summary>A value in a placement's column <c>fragments</c>.</summary>
-internal sealed record RecordedFragment(string Id, int Index, int SizeBytes, string Checksum);
-
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
-[JsonSerializable(typeof(RecordedFragment[]))]
-internal sealed partial class PlacementJson : JsonSerializerContext;
 
 /// <summary>The chunk store's nodes, as its database knows them.</summary>
 /// <param name="credential">The writer's or a node's, or <see langword="null"/> if the store is open.</param>
@@ -67,24 +58,18 @@ internal sealed class ChunkNodes(NpgsqlDataSource database, string? credential)
         while (await reader.ReadAsync(ct))
         {
             var nodes = reader.GetFieldValue<string[]>(5);
-            var fragments = JsonSerializer.Deserialize(reader.GetString(6), PlacementJson.Default.RecordedFragmentArray)!;
+            var fragments = PlacedFragment.Parse(reader.GetString(6))!;
             yield return new(
                 reader.GetString(0),
                 reader.GetInt32(1),
                 reader.GetInt32(2),
                 reader.GetString(3),
                 reader.GetString(4),
-                fragments.Length > 0 ? [] : [.. nodes.Where(urls.ContainsKey).Select(node => urls[node])],
+                fragments.Count > 0 ? [] : [.. nodes.Where(urls.ContainsKey).Select(node => urls[node])],
                 [
                     .. from fragment in fragments
                     where urls.ContainsKey(nodes[fragment.Index])
-                    select new FragmentPlace(
-                        fragment.Id,
-                        fragment.Index,
-                        urls[nodes[fragment.Index]],
-                        fragment.SizeBytes,
-                        fragment.Checksum
-                    ),
+                    select fragment.At(urls[nodes[fragment.Index]]),
                 ]
             );
         }

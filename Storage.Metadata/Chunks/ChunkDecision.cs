@@ -2,17 +2,6 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Storage.Metadata.Chunks;
 
-/// <summary>A fragment of an erasure-coded chunk. Its node is in the placement.</summary>
-/// <param name="Checksum">Lower-case hex without a prefix.</param>
-internal sealed record PlacedFragment(string Id, int Index, int SizeBytes, string Checksum)
-{
-    public PlacedObject On(string nodeId) => new(Id, nodeId, Checksum, SizeBytes, Index);
-
-    /// <param name="json">The value of a <c>fragments</c> column.</param>
-    public static IReadOnlyList<PlacedFragment>? Parse(string? json) =>
-        json is null ? null : JsonSerializer.Deserialize(json, DecisionJson.Default.IReadOnlyListPlacedFragment);
-}
-
 /// <summary>The permanent decision about a chunk: its content and first placement.</summary>
 /// <param name="Checksum">Lower-case hex without a prefix.</param>
 /// <param name="Nodes">Ids of the nodes with replicas, or with fragments by index. "" for a fragment that no node held.</param>

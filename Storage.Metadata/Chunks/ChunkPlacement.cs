@@ -24,7 +24,7 @@ internal sealed record ChunkPlacement(
     /// The objects that make up the chunk, with their nodes: the chunk itself for each replica, or one object per fragment.
     /// </summary>
     public IEnumerable<PlacedObject> Objects =>
-        Fragments?.Select(fragment => fragment.On(Nodes[fragment.Index])) ?? Nodes.Select(ReplicaOn);
+        Fragments?.Select(fragment => PlacedObject.Of(fragment, Nodes[fragment.Index])) ?? Nodes.Select(ReplicaOn);
 
     public PlacedObject ReplicaOn(string nodeId) => new(ChunkId, nodeId, Checksum, SizeBytes, null);
 
@@ -33,7 +33,7 @@ internal sealed record ChunkPlacement(
         from fragment in Fragments ?? []
         let url = nodes.ById(Nodes[fragment.Index])?.Url
         where url is not null
-        select new FragmentPlace(fragment.Id, fragment.Index, url, fragment.SizeBytes, fragment.Checksum);
+        select fragment.At(url);
 
     /// <summary>Converts the placement for a reader, without the objects in <paramref name="lost"/>.</summary>
     public ChunkPlace ToPlace(NodeSet nodes, IReadOnlySet<PlacedObject>? lost = null)
@@ -52,4 +52,8 @@ internal sealed record ChunkPlacement(
 }
 
 /// <param name="FragmentIndex"><see langword="null"/> for the whole chunk.</param>
-internal sealed record PlacedObject(string ObjectId, string NodeId, string Checksum, int SizeBytes, int? FragmentIndex);
+internal sealed record PlacedObject(string ObjectId, string NodeId, string Checksum, int SizeBytes, int? FragmentIndex)
+{
+    public static PlacedObject Of(PlacedFragment fragment, string nodeId) =>
+        new(fragment.Id, nodeId, fragment.Checksum, fragment.SizeBytes, fragment.Index);
+}

@@ -90,7 +90,7 @@ internal sealed partial class Conversions(
         foreach (var (index, shard) in ErasureCode.Encode(bytes).Index())
         {
             PlacedFragment fragment = new(ChunkNames.Fragment(chunkId, index), index, shard.Length, Checksum.HexOf(shard));
-            if (await copies.StoreAsync(chunkId, fragment.On(""), shard, candidates, ct) is not { } node)
+            if (await copies.StoreAsync(chunkId, PlacedObject.Of(fragment, ""), shard, candidates, ct) is not { } node)
             {
                 return null;
             }
