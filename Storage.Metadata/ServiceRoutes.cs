@@ -29,19 +29,13 @@ internal static class ServiceRoutes
         routes.MapGet("/stats", StatsAsync);
     }
 
-    private static async Task<IResult> HealthAsync(NodeRegistry registry, IOptions<MetadataOptions> options, CancellationToken ct)
+    private static async Task<IResult> HealthAsync(NodeRegistry registry, CancellationToken ct)
     {
         try
         {
-            var nodes = (await registry.ListAsync(ct)).Where(node => node.Url is not null).ToList();
+            var nodes = await registry.EntriesAsync(ct);
             return PlainJson.Answer(
-                new MetadataHealthBody(
-                    "healthy",
-                    Name,
-                    nodes.Count(node => node.StateBy(options.Value) == NodeState.Healthy),
-                    nodes.Count,
-                    "healthy"
-                ),
+                new MetadataHealthBody("healthy", Name, nodes.Count(node => node.Status == NodeState.Healthy), nodes.Count, "healthy"),
                 ServiceJson.Default.MetadataHealthBody
             );
         }
@@ -64,14 +58,9 @@ internal static class ServiceRoutes
         headers.CacheControl = "no-cache";
     }
 
-    private static async Task<IResult> StatsAsync(
-        NpgsqlDataSource database,
-        NodeRegistry registry,
-        IOptions<MetadataOptions> options,
-        CancellationToken ct
-    )
+    private static async Task<IResult> StatsAsync(NpgsqlDataSource database, NodeRegistry registry, CancellationToken ct)
     {
-        var healthy = (await registry.ListAsync(ct)).Count(node => node.StateBy(options.Value) == NodeState.Healthy);
+        var healthy = (await registry.EntriesAsync(ct)).Count(node => node.Status == NodeState.Healthy);
         var stats = await database.FirstAsync(
             """
             select (select count(*) from videos where status <> 'deleted' and not is_unlisted), count(*),

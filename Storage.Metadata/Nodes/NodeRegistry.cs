@@ -100,6 +100,22 @@ internal sealed class NodeRegistry(NpgsqlDataSource database, IOptions<MetadataO
     /// <summary>Includes nodes without an address.</summary>
     public Task<List<KnownNode>> ListAsync(CancellationToken ct) => database.ListAsync($"{Select} order by id", [], Map, ct);
 
+    /// <summary>Lists the nodes that have an address, as clients see them.</summary>
+    public async Task<IReadOnlyList<NodeEntry>> EntriesAsync(CancellationToken ct) =>
+        [
+            .. (await ListAsync(ct))
+                .Where(node => node.Url is not null)
+                .Select(node => new NodeEntry(
+                    node.Url!,
+                    node.Id,
+                    node.LastSeen,
+                    node.DiskUsagePercent,
+                    node.ChunkCount,
+                    node.StateBy(options.Value),
+                    node.Version
+                )),
+        ];
+
     private static KnownNode Map(NpgsqlDataReader row) =>
         new(
             row.GetString(0),

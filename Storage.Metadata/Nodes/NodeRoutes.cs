@@ -137,22 +137,22 @@ internal static class NodeRoutes
         );
     }
 
-    private static async Task<IResult> HealthyAsync(NodeRegistry registry, IOptions<MetadataOptions> options, CancellationToken ct) =>
+    private static async Task<IResult> HealthyAsync(NodeRegistry registry, CancellationToken ct) =>
         PlainJson.Answer(
             [
-                .. (await EntriesAsync(registry, options.Value, ct))
+                .. (await registry.EntriesAsync(ct))
                     .Where(node => node.Status == NodeState.Healthy)
                     .OrderBy(node => node.DiskUsagePercent),
             ],
             NodeRouteJson.Default.IReadOnlyListNodeEntry
         );
 
-    private static async Task<IResult> AllAsync(NodeRegistry registry, IOptions<MetadataOptions> options, CancellationToken ct) =>
-        PlainJson.Answer(new NodesBody(await EntriesAsync(registry, options.Value, ct)), NodeRouteJson.Default.NodesBody);
+    private static async Task<IResult> AllAsync(NodeRegistry registry, CancellationToken ct) =>
+        PlainJson.Answer(new NodesBody(await registry.EntriesAsync(ct)), NodeRouteJson.Default.NodesBody);
 
-    private static async Task<IResult> SummaryAsync(NodeRegistry registry, IOptions<MetadataOptions> options, CancellationToken ct)
+    private static async Task<IResult> SummaryAsync(NodeRegistry registry, CancellationToken ct)
     {
-        var states = (await EntriesAsync(registry, options.Value, ct)).CountBy(node => node.Status).ToDictionary();
+        var states = (await registry.EntriesAsync(ct)).CountBy(node => node.Status).ToDictionary();
         return PlainJson.Answer(
             new HealthSummary(
                 states.GetValueOrDefault(NodeState.Healthy),
@@ -162,23 +162,4 @@ internal static class NodeRoutes
             NodeRouteJson.Default.HealthSummary
         );
     }
-
-    private static async Task<IReadOnlyList<NodeEntry>> EntriesAsync(
-        NodeRegistry registry,
-        MetadataOptions options,
-        CancellationToken ct
-    ) =>
-        [
-            .. (await registry.ListAsync(ct))
-                .Where(node => node.Url is not null)
-                .Select(node => new NodeEntry(
-                    node.Url!,
-                    node.Id,
-                    node.LastSeen,
-                    node.DiskUsagePercent,
-                    node.ChunkCount,
-                    node.StateBy(options),
-                    node.Version
-                )),
-        ];
 }
