@@ -36,7 +36,7 @@ internal sealed record ChunkPlacement(
         select fragment.At(url);
 
     /// <summary>Converts the placement for a reader, without the objects in <paramref name="lost"/>.</summary>
-    public ChunkPlace ToPlace(NodeSet nodes, IReadOnlySet<PlacedObject>? lost = null)
+    public ChunkPlace ToPlace(NodeSet nodes, IReadOnlySet<PlacedObject>? lost)
     {
         var held = Objects.Where(placed => lost?.Contains(placed) is not true).ToList();
         return new(

@@ -6,31 +6,15 @@ namespace Storage.Metadata.Nodes;
 /// Finds the node for an address in a commit: by its registration, by a configured alias, or by the <c>X-Node-ID</c> that the address
 /// returns. Its content is then checked at the registered address, so a false id gains nothing.
 /// </summary>
-internal sealed class NodeAddresses
+internal sealed class NodeAddresses(NodeDirectory directory, NodeClient client, TimeProvider time, IOptions<MetadataOptions> options)
 {
     private const int MaxRemembered = 4096;
 
     private static readonly TimeSpan _askAgainAfter = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan _askNobodyAgainAfter = TimeSpan.FromSeconds(2);
 
-    private readonly NodeDirectory _directory;
-    private readonly NodeClient _client;
-    private readonly TimeProvider _time;
-    private readonly Dictionary<string, string> _configured = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, string> _configured = ParseAliases(options.Value.Aliases);
     private readonly ConcurrentDictionary<string, (string? NodeId, long At)> _asked = new(StringComparer.OrdinalIgnoreCase);
-
-    public NodeAddresses(NodeDirectory directory, NodeClient client, TimeProvider time, IOptions<MetadataOptions> options)
-    {
-        (_directory, _client, _time) = (directory, client, time);
-        foreach (var alias in options.Value.Aliases)
-        {
-            var at = alias.LastIndexOf('=');
-            if (NodeUrl.TryNormalize(alias[..at].Trim(), out var url))
-            {
-                _configured[url] = alias[(at + 1)..].Trim();
-            }
-        }
-    }
 
     /// <returns><see langword="null"/> if the address is unknown.</returns>
     public async Task<KnownNode?> ResolveAsync(string text, CancellationToken ct)
@@ -40,7 +24,7 @@ internal sealed class NodeAddresses
             return null;
         }
 
-        var nodes = await _directory.CurrentAsync(ct);
+        var nodes = await directory.CurrentAsync(ct);
         if (nodes.ByUrl(url) is { } registered)
         {
             return registered;
@@ -49,11 +33,26 @@ internal sealed class NodeAddresses
         return (_configured.GetValueOrDefault(url) ?? await AskedAsync(url, ct)) is { } id ? nodes.ById(id) : null;
     }
 
+    private static Dictionary<string, string> ParseAliases(IList<string> aliases)
+    {
+        Dictionary<string, string> ids = new(StringComparer.OrdinalIgnoreCase);
+        foreach (var alias in aliases)
+        {
+            var at = alias.LastIndexOf('=');
+            if (NodeUrl.TryNormalize(alias[..at].Trim(), out var url))
+            {
+                ids[url] = alias[(at + 1)..].Trim();
+            }
+        }
+
+        return ids;
+    }
+
     private async ValueTask<string?> AskedAsync(string url, CancellationToken ct)
     {
         if (
             _asked.TryGetValue(url, out var known)
-            && _time.GetElapsedTime(known.At) < (known.NodeId is null ? _askNobodyAgainAfter : _askAgainAfter)
+            && time.GetElapsedTime(known.At) < (known.NodeId is null ? _askNobodyAgainAfter : _askAgainAfter)
         )
         {
             return known.NodeId;
@@ -62,7 +61,7 @@ internal sealed class NodeAddresses
         string? id = null;
         try
         {
-            id = await _client.PingAsync(url, ct);
+            id = await client.PingAsync(url, ct);
         }
         catch (Exception exception) when (ChunkHttp.IsFailure(exception, ct))
         {
@@ -74,7 +73,7 @@ internal sealed class NodeAddresses
             _asked.Clear();
         }
 
-        _asked[url] = (id, _time.GetTimestamp());
+        _asked[url] = (id, time.GetTimestamp());
         return id;
     }
 }

@@ -33,7 +33,7 @@ internal sealed partial class NodeProber(
         }
 
         ParallelOptions bounds = new() { MaxDegreeOfParallelism = options.Value.ConcurrentProbes, CancellationToken = ct };
-        await Parallel.ForEachAsync(nodes.Where(NeedsProbe), bounds, async (node, within) => await ProbeAsync(node, within));
+        await Parallel.ForEachAsync(nodes.Where(NeedsProbe), bounds, ProbeAsync);
     }
 
     /// <summary>Whether the node has an acceptor. Asks the node if this is not known yet.</summary>
@@ -68,7 +68,7 @@ internal sealed partial class NodeProber(
     private bool NeedsProbe(KnownNode node) =>
         node.Url is not null && (node.IsNative is null || !(node.HeartbeatAge?.TotalSeconds < options.Value.DegradedAfterSeconds / 2));
 
-    private async Task ProbeAsync(KnownNode node, CancellationToken ct)
+    private async ValueTask ProbeAsync(KnownNode node, CancellationToken ct)
     {
         try
         {

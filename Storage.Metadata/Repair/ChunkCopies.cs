@@ -34,30 +34,25 @@ internal sealed partial class ChunkCopies(
     {
         while (candidates.TryDequeue(out var node))
         {
-            if (await StoreAsync(chunkId, copy with { NodeId = node.Id }, bytes, node, ct))
+            await removals.ExpectAsync(chunkId, copy with { NodeId = node.Id }, ct);
+            try
+            {
+                await client.PutAsync(node.Url!, copy.ObjectId, bytes, copy.Checksum, ct);
+            }
+            catch (Exception exception) when (ChunkHttp.IsFailure(exception, ct))
+            {
+                Log.NotStored(logger, copy.ObjectId, node.Id, exception.Message);
+                continue;
+            }
+
+            // A node that already has this id answers 200 and keeps its content, so the checksum must be verified.
+            if (await checks.HoldsAsync(node, copy.ObjectId, copy.Checksum, ct) is true)
             {
                 return node.Id;
             }
         }
 
         return null;
-    }
-
-    private async Task<bool> StoreAsync(string chunkId, PlacedObject copy, ReadOnlyMemory<byte> bytes, KnownNode node, CancellationToken ct)
-    {
-        await removals.ExpectAsync(chunkId, copy, ct);
-        try
-        {
-            await client.PutAsync(node.Url!, copy.ObjectId, bytes, copy.Checksum, ct);
-        }
-        catch (Exception exception) when (ChunkHttp.IsFailure(exception, ct))
-        {
-            Log.NotStored(logger, copy.ObjectId, node.Id, exception.Message);
-            return false;
-        }
-
-        // A node that already has this id answers 200 and keeps its content, so the checksum must be verified.
-        return await checks.HoldsAsync(node, copy.ObjectId, copy.Checksum, ct) is true;
     }
 
     private static partial class Log

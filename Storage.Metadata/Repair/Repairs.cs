@@ -44,7 +44,6 @@ internal sealed partial class Repairs(
     }
 
     /// <param name="damaged">Each with the objects that a healthy node turned out not to have.</param>
-    /// <param name="ct">Checked between chunks and within.</param>
     public Task RepairAsync(IEnumerable<(ChunkPlacement Placement, IReadOnlyList<PlacedObject> Missing)> damaged, CancellationToken ct) =>
         Parallel.ForEachAsync(
             damaged,

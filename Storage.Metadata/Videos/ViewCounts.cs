@@ -3,8 +3,8 @@ namespace Storage.Metadata.Videos;
 /// <summary>Counts how often videos are played. Unknown videos have 0 views.</summary>
 internal sealed class ViewCounts(NpgsqlDataSource database)
 {
-    public async Task<long> OfAsync(string videoId, CancellationToken ct) =>
-        await database.ScalarAsync<long>("select count from views where video_id = $1", [videoId], ct);
+    public Task<long> OfAsync(string videoId, CancellationToken ct) =>
+        database.ScalarAsync<long>("select count from views where video_id = $1", [videoId], ct);
 
     /// <summary>Ignores unknown and deleted videos.</summary>
     public Task AddAsync(string videoId, CancellationToken ct) =>
