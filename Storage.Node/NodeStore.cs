@@ -13,7 +13,7 @@ public sealed partial class NodeStore(
     ILogger<NodeStore> logger
 ) : IHostedService, IAsyncDisposable
 {
-    private FolderLock? _lock;
+    private IDisposable? _lock;
     private ChunkLog? _log;
     private NodeIdentity? _identity;
     private Acceptor? _acceptor;

@@ -69,11 +69,7 @@ internal sealed partial class CorruptMarks(ILogDisk disk, LogIndex index, Action
         {
             verify(id, entry);
         }
-        catch (InvalidDataException exception)
-        {
-            Log.StillCorrupt(logger, exception.Message);
-        }
-        catch (IOException exception)
+        catch (Exception exception) when (exception is InvalidDataException or IOException)
         {
             entry.IsCorrupt = true;
             Log.StillCorrupt(logger, exception.Message);

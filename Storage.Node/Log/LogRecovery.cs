@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Storage.Node.Log.Files;
 using Storage.Node.Log.Frames;
 using Storage.Node.Log.Superblocks;
@@ -122,7 +121,7 @@ internal sealed partial class LogRecovery(ILogDisk disk, LogFolder folder, LogIn
         var bytes = new byte[frame.TotalBytes];
         superblock.File.Read(bytes, frame.Offset);
         var payload = bytes.AsSpan(Frame.HeaderBytes);
-        if (!IsSound(payload, frame))
+        if (!frame.Matches(payload))
         {
             if (index.Find(frame.Kind, frame.Id) is not { } original || !original.Sha256.AsSpan().SequenceEqual(frame.Sha256))
             {
@@ -130,7 +129,7 @@ internal sealed partial class LogRecovery(ILogDisk disk, LogFolder folder, LogIn
             }
 
             original.Superblock.File.Read(payload, original.PayloadAt);
-            if (!IsSound(payload, frame))
+            if (!frame.Matches(payload))
             {
                 return false;
             }
@@ -139,8 +138,6 @@ internal sealed partial class LogRecovery(ILogDisk disk, LogFolder folder, LogIn
         superblock.File.Write([bytes], frame.Offset);
         return true;
     }
-
-    private static bool IsSound(ReadOnlySpan<byte> payload, Frame frame) => SHA256.HashData(payload).AsSpan().SequenceEqual(frame.Sha256);
 
     /// <summary>Logs damage with its position and its effect.</summary>
     private void Name(Superblock superblock, Checkpoint? checkpoint, bool isTorn)

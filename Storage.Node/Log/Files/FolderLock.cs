@@ -1,22 +1,16 @@
-using Microsoft.Win32.SafeHandles;
-
 namespace Storage.Node.Log.Files;
 
 /// <summary>Prevents two processes from using one folder. The end of the process, even by a kill, releases the lock.</summary>
-public sealed class FolderLock : IDisposable
+public static class FolderLock
 {
     private const string Name = "lock";
 
-    private readonly SafeFileHandle _handle;
-
-    private FolderLock(SafeFileHandle handle) => _handle = handle;
-
     /// <exception cref="InvalidOperationException">Another process holds the lock.</exception>
-    public static FolderLock Take(string folder)
+    public static IDisposable Take(string folder)
     {
         try
         {
-            return new(File.OpenHandle(Path.Combine(folder, Name), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None));
+            return File.OpenHandle(Path.Combine(folder, Name), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
         catch (IOException exception)
         {
@@ -26,6 +20,4 @@ public sealed class FolderLock : IDisposable
             );
         }
     }
-
-    public void Dispose() => _handle.Dispose();
 }

@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Security.Cryptography;
 using System.Text;
 using static System.Buffers.Binary.BinaryPrimitives;
 
@@ -46,6 +47,8 @@ public sealed record Frame(FrameKind Kind, string Id, int Length, byte[] Sha256,
     public long End => PayloadAt + Length;
 
     public int TotalBytes => HeaderBytes + Length;
+
+    public bool Matches(ReadOnlySpan<byte> payload) => SHA256.HashData(payload).AsSpan().SequenceEqual(Sha256);
 
     public void Write(Span<byte> header, SuperblockIdentity superblock)
     {

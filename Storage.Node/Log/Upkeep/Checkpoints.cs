@@ -10,19 +10,19 @@ public sealed partial class Checkpoints(LogFolder folder, ILogger logger)
 
     private readonly Lock _lock = new();
 
-    /// <summary>Checkpoints superblocks that are due.</summary>
-    public void TakeDue() =>
-        Take((superblock, active) => superblock.End - superblock.CheckpointedTo > (superblock == active ? UncoveredBytes : 0));
+    public void TakeDue() => Take(UncoveredBytes);
 
     /// <summary>Checkpoints all that have changed.</summary>
-    public void TakeAll() => Take((superblock, _) => superblock.End > superblock.CheckpointedTo);
+    public void TakeAll() => Take(activeSlackBytes: 0);
 
-    private void Take(Func<Superblock, Superblock?, bool> isDue)
+    private void Take(long activeSlackBytes)
     {
         lock (_lock)
         {
             var active = folder.Active;
-            foreach (var superblock in folder.All().Where(superblock => superblock.Gaps.Count == 0 && isDue(superblock, active)))
+            bool IsDue(Superblock superblock) => superblock.End - superblock.CheckpointedTo > (superblock == active ? activeSlackBytes : 0);
+
+            foreach (var superblock in folder.All().Where(superblock => superblock.Gaps.Count == 0 && IsDue(superblock)))
             {
                 try
                 {

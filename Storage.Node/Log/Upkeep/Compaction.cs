@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Storage.Node.Log.Files;
 using Storage.Node.Log.Frames;
 using Storage.Node.Log.Superblocks;
@@ -96,7 +95,7 @@ public sealed partial class Compaction(LogFolder folder, LogIndex index, LogWrit
 
         var bytes = new byte[frame.TotalBytes];
         superblock.File.Read(bytes, frame.Offset);
-        isCorrupt = !SHA256.HashData(bytes.AsSpan(Frame.HeaderBytes)).AsSpan().SequenceEqual(frame.Sha256);
+        isCorrupt = !frame.Matches(bytes.AsSpan(Frame.HeaderBytes));
         entry.IsCorrupt |= isCorrupt;
         return isCorrupt ? null : new(frame.Kind, frame.Id, bytes, frame.Sha256, () => index.Find(frame.Kind, frame.Id) == entry);
     }
