@@ -10,7 +10,7 @@ public sealed partial class PlaybackSession
         await GatherAsync(ct);
         await UnpausedAsync(ct);
         Start();
-        var view = _isView ? _player.CountViewAsync(VideoId) : Task.CompletedTask; // in parallel, so that it does not delay the playback
+        var view = isView ? player.CountViewAsync(VideoId) : Task.CompletedTask; // in parallel, so that it does not delay the playback
         try
         {
             await HandOverAllAsync(sink, ct);
@@ -33,7 +33,7 @@ public sealed partial class PlaybackSession
             _state.Changed.Set();
         }
 
-        while (!_pace.IsUnbounded && _state.Playhead.Position < _state.End)
+        while (!pace.IsUnbounded && _state.Playhead.Position < _state.End)
         {
             await WaitAsync(_state.Changed.Next, _state.End - _state.Playhead.Position, ct);
         }
@@ -43,7 +43,7 @@ public sealed partial class PlaybackSession
     {
         lock (_lock)
         {
-            _startupSeconds = _time.GetElapsedTime(_asked).TotalSeconds;
+            _startupSeconds = time.GetElapsedTime(asked).TotalSeconds;
             _hasStarted = true;
             if (!_isPaused)
             {
@@ -51,7 +51,7 @@ public sealed partial class PlaybackSession
             }
         }
 
-        Log.Started(_logger, VideoId, _startupSeconds);
+        Log.Started(logger, VideoId, _startupSeconds);
     }
 
     /// <summary>Waits until the buffer has enough video to start or resume.</summary>
@@ -70,7 +70,7 @@ public sealed partial class PlaybackSession
         {
             var change = _state.Changed.Next;
             await UnpausedAsync(ct);
-            var early = _state.Playhead.Limit - _pace.AheadSeconds - _state.Playhead.Position;
+            var early = _state.Playhead.Limit - pace.AheadSeconds - _state.Playhead.Position;
             if (early <= 0)
             {
                 return;
@@ -98,7 +98,7 @@ public sealed partial class PlaybackSession
             if (rest <= 0 && _state.Playhead.IsRunning)
             {
                 Interlocked.Increment(ref _rebuffers);
-                Log.Rebuffers(_logger, VideoId, _state.Playhead.Position);
+                Log.Rebuffers(logger, VideoId, _state.Playhead.Position);
                 await GatherAsync(ct);
             }
             else
@@ -112,7 +112,7 @@ public sealed partial class PlaybackSession
     private Task WaitAsync(Task change, double seconds, CancellationToken ct)
     {
         // Rounded up, because a timer that fires within the last millisecond would have to be set again.
-        var time = _state.Playhead.IsRunning ? TimeSpan.FromMilliseconds(Math.Ceiling(seconds * 1000)) : _aWhile;
-        return ChangeSignal.WaitAsync(change, time, _time, ct);
+        var timeout = _state.Playhead.IsRunning ? TimeSpan.FromMilliseconds(Math.Ceiling(seconds * 1000)) : _aWhile;
+        return ChangeSignal.WaitAsync(change, timeout, time, ct);
     }
 }

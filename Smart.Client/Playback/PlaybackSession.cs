@@ -28,17 +28,20 @@ public sealed record PlaybackReading(
 }
 
 /// <summary>One playback of one video. Can be played only once.</summary>
-public sealed partial class PlaybackSession : IDisposable
+public sealed partial class PlaybackSession(
+    SmartPlayer player,
+    ChunkManifest manifest,
+    ChunkSpan span,
+    bool isView,
+    Pace pace,
+    long asked,
+    SmartClientOptions options,
+    TimeProvider time,
+    ILogger logger
+) : IDisposable
 {
-    private readonly ChunkManifest _manifest;
-    private readonly Pace _pace;
-    private readonly bool _isView;
-    private readonly PlaybackState _state;
-    private readonly BufferLevels _levels;
-    private readonly SmartPlayer _player;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
-    private readonly long _asked;
+    private readonly PlaybackState _state = new(new Timeline(manifest), span, pace, time);
+    private readonly BufferLevels _levels = BufferLevels.Of(options);
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _lock = new();
     private double _startupSeconds;
@@ -50,24 +53,7 @@ public sealed partial class PlaybackSession : IDisposable
     private bool _hasEnded;
     private bool _isDisposed;
 
-    internal PlaybackSession(
-        SmartPlayer player,
-        ChunkManifest manifest,
-        ChunkSpan span,
-        bool isView,
-        Pace pace,
-        long asked,
-        SmartClientOptions options,
-        TimeProvider time,
-        ILogger logger
-    )
-    {
-        (_player, _manifest, _isView, _pace, _asked, _time, _logger) = (player, manifest, isView, pace, asked, time, logger);
-        _levels = BufferLevels.Of(options);
-        _state = new(new Timeline(manifest), span, pace, time);
-    }
-
-    public Guid VideoId => _manifest.VideoId;
+    public Guid VideoId => manifest.VideoId;
 
     public bool WasStopped { get; private set; }
 
@@ -88,7 +74,7 @@ public sealed partial class PlaybackSession : IDisposable
     public async Task PlayAsync(ChunkSink sink, CancellationToken ct)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(ct, _stop.Token);
-        var filling = _player.FeedOf(_manifest, _state).FillAsync(ended.Token);
+        var filling = player.FeedOf(manifest, _state).FillAsync(ended.Token);
         var playing = HandOverAsync(sink, ended.Token);
         try
         {
@@ -102,7 +88,7 @@ public sealed partial class PlaybackSession : IDisposable
         catch (OperationCanceledException) when (_stop.IsCancellationRequested && !ct.IsCancellationRequested)
         {
             WasStopped = true;
-            Log.Stopped(_logger, VideoId);
+            Log.Stopped(logger, VideoId);
         }
         finally
         {
@@ -184,7 +170,7 @@ public sealed partial class PlaybackSession : IDisposable
             _isDisposed = true;
         }
 
-        _player.Closed();
+        player.Closed();
         _stop.Dispose();
     }
 

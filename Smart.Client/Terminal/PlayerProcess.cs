@@ -3,16 +3,11 @@ using System.Diagnostics;
 namespace Smart.Client.Terminal;
 
 /// <summary>A program that plays its standard input. It shares this program's standard output and standard error.</summary>
-internal sealed class PlayerProcess : IAsyncDisposable
+internal sealed class PlayerProcess(Process process, TimeProvider time) : IAsyncDisposable
 {
     private static readonly TimeSpan _endWithin = TimeSpan.FromSeconds(2);
 
-    private readonly Process _process;
-    private readonly TimeProvider _time;
-
-    private PlayerProcess(Process process, TimeProvider time) => (_process, _time) = (process, time);
-
-    public Stream Input => _process.StandardInput.BaseStream;
+    public Stream Input => process.StandardInput.BaseStream;
 
     /// <exception cref="System.ComponentModel.Win32Exception">The program was not found.</exception>
     public static PlayerProcess Start(IReadOnlyList<string> command, TimeProvider time) =>
@@ -27,26 +22,26 @@ internal sealed class PlayerProcess : IAsyncDisposable
     {
         try
         {
-            _process.StandardInput.Close();
+            process.StandardInput.Close();
         }
         catch (IOException)
         {
             // The program has already ended.
         }
 
-        await _process.WaitForExitAsync(ct);
-        return _process.ExitCode;
+        await process.WaitForExitAsync(ct);
+        return process.ExitCode;
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (!_process.HasExited)
+        if (!process.HasExited)
         {
-            _process.Kill(entireProcessTree: true);
-            using CancellationTokenSource within = new(_endWithin, _time);
-            await _process.WaitForExitAsync(within.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            process.Kill(entireProcessTree: true);
+            using CancellationTokenSource within = new(_endWithin, time);
+            await process.WaitForExitAsync(within.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
-        _process.Dispose();
+        process.Dispose();
     }
 }

@@ -3,17 +3,9 @@ using System.Data;
 namespace VideoPlatform.Backup.Backups;
 
 /// <summary>A read-only transaction that sees a database as it was at one moment.</summary>
-internal sealed class DatabaseSnapshot : IAsyncDisposable
+/// <param name="Id">With it, pg_dump sees the same state.</param>
+internal sealed record DatabaseSnapshot(NpgsqlConnection Connection, string Id, DateTimeOffset At) : IAsyncDisposable
 {
-    private DatabaseSnapshot(NpgsqlConnection connection, string id, DateTimeOffset at) => (Connection, Id, At) = (connection, id, at);
-
-    public NpgsqlConnection Connection { get; }
-
-    /// <summary>With it, pg_dump sees the same state.</summary>
-    public string Id { get; }
-
-    public DateTimeOffset At { get; }
-
     public static async Task<DatabaseSnapshot> TakeAsync(NpgsqlDataSource database, CancellationToken ct)
     {
         var connection = await database.OpenConnectionAsync(ct);

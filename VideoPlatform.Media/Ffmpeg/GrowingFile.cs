@@ -4,15 +4,9 @@ namespace VideoPlatform.Media.Ffmpeg;
 /// Reads a file that the sandboxed process is still writing. Where the file ends, a read waits until there is more, or the process has
 /// ended.
 /// </summary>
-internal sealed class GrowingFile : Stream
+internal sealed class GrowingFile(FileStream source, Task writing, TimeProvider time) : Stream
 {
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(50);
-
-    private readonly FileStream _file;
-    private readonly Task _writing;
-    private readonly TimeProvider _time;
-
-    private GrowingFile(FileStream file, Task writing, TimeProvider time) => (_file, _writing, _time) = (file, writing, time);
 
     /// <summary>Waits for the file's first bytes. It is empty only if the process has ended.</summary>
     /// <param name="writing">Completes with the process.</param>
@@ -43,11 +37,11 @@ internal sealed class GrowingFile : Stream
 
     public override bool CanWrite => false;
 
-    public override long Length => _file.Length;
+    public override long Length => source.Length;
 
     public override long Position
     {
-        get => _file.Position;
+        get => source.Position;
         set => throw new NotSupportedException();
     }
 
@@ -55,14 +49,14 @@ internal sealed class GrowingFile : Stream
     {
         while (true)
         {
-            var isComplete = _writing.IsCompleted;
-            var read = await _file.ReadAsync(buffer, cancellationToken);
+            var isComplete = writing.IsCompleted;
+            var read = await source.ReadAsync(buffer, cancellationToken);
             if (read > 0 || isComplete || buffer.IsEmpty)
             {
                 return read;
             }
 
-            await Task.Delay(_interval, _time, cancellationToken);
+            await Task.Delay(_interval, time, cancellationToken);
         }
     }
 
@@ -84,7 +78,7 @@ internal sealed class GrowingFile : Stream
     {
         if (disposing)
         {
-            _file.Dispose();
+            source.Dispose();
         }
 
         base.Dispose(disposing);
