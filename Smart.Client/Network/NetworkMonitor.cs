@@ -30,7 +30,7 @@ public sealed partial class NetworkMonitor(
         Parallel.ForEachAsync(
             nodes.Nodes,
             new ParallelOptions { MaxDegreeOfParallelism = ConcurrentPings, CancellationToken = ct },
-            (node, token) => new ValueTask(PingAsync(node, token))
+            PingAsync
         );
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
@@ -83,7 +83,7 @@ public sealed partial class NetworkMonitor(
         }
     }
 
-    private async Task PingAsync(NodeRecord node, CancellationToken ct)
+    private async ValueTask PingAsync(NodeRecord node, CancellationToken ct)
     {
         using CancellationTokenSource late = new(_pingWithin, time);
         using var within = CancellationTokenSource.CreateLinkedTokenSource(ct, late.Token);

@@ -136,11 +136,10 @@ public sealed class NodeRecord(string nodeUrl, TimeProvider time)
     {
         lock (_lock)
         {
-            var latency = _latencies.Mean(whenEmpty: 0);
-            var bandwidth = _bandwidths.Mean(whenEmpty: FirstBandwidthMbps);
-            var reliability = _outcomes.Mean(whenEmpty: 0);
-            var isHealthy =
-                _goodPing is { } at && time.GetElapsedTime(at) <= _goodFor && _outcomes.MeanOfLast(RecentOutcomes, whenEmpty: 0) > 0.5;
+            var latency = _latencies.Mean();
+            var bandwidth = _bandwidths.Mean();
+            var reliability = _outcomes.Mean();
+            var isHealthy = _goodPing is { } at && time.GetElapsedTime(at) <= _goodFor && _outcomes.MeanOfLast(RecentOutcomes) > 0.5;
             return new(
                 nodeUrl,
                 latency,

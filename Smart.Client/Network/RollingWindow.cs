@@ -18,11 +18,8 @@ public sealed class RollingWindow(int capacity, params IEnumerable<double> first
     }
 
     /// <summary>Sums the values on each call, because a running sum would drift. There are at most twenty.</summary>
-    public double Mean(double whenEmpty) => MeanOfLast(capacity, whenEmpty);
+    public double Mean() => MeanOfLast(capacity);
 
-    public double MeanOfLast(int count, double whenEmpty)
-    {
-        var last = Math.Min(count, _values.Count);
-        return last == 0 ? whenEmpty : _values.Skip(_values.Count - last).Sum() / last;
-    }
+    /// <returns>0 without values.</returns>
+    public double MeanOfLast(int count) => _values.TakeLast(count).DefaultIfEmpty().Average();
 }

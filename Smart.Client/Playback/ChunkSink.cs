@@ -30,28 +30,16 @@ public static class ChunkSinks
     private const int WriteBytes = 64 << 10;
 
     /// <summary>Writes one continuous stream.</summary>
-    public static ChunkSink To(Stream stream)
-    {
-        StreamJoiner joiner = new();
-        return async (chunk, ct) =>
-        {
-            foreach (var part in joiner.Join(chunk.Index, chunk.Bytes))
-            {
-                await WriteAsync(stream, part, ct);
-            }
+    public static ChunkSink To(Stream stream) => To(stream, layout: null, start: 0, length: long.MaxValue);
 
-            await stream.FlushAsync(ct);
-        };
-    }
-
-    /// <summary>Writes a byte range of the stream with its index. The first chunk can end before the range starts.</summary>
-    public static ChunkSink To(Stream stream, StreamLayout layout, long start, long length)
+    /// <summary>Writes a byte range of the stream, with an index if it has a layout. The first chunk can end before the range.</summary>
+    public static ChunkSink To(Stream stream, StreamLayout? layout, long start, long length)
     {
         StreamJoiner joiner = new(layout);
         var end = start + length;
         return async (chunk, ct) =>
         {
-            var at = layout.StartOf(chunk.Index);
+            var at = layout?.StartOf(chunk.Index) ?? 0;
             foreach (var part in joiner.Join(chunk.Index, chunk.Bytes))
             {
                 var (from, to) = ((int)Math.Clamp(start - at, 0, part.Length), (int)Math.Clamp(end - at, 0, part.Length));
