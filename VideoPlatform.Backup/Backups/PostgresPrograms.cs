@@ -11,35 +11,20 @@ internal static class PostgresPrograms
     private const string DebianFolder = "/usr/lib/postgresql";
 
     /// <param name="write">Receives the dump.</param>
-    public static async Task DumpAsync(string connectionString, string snapshot, Func<Stream, Task> write, CancellationToken ct)
+    public static Task DumpAsync(string connectionString, string snapshot, Func<Stream, Task> write, CancellationToken ct)
     {
         // Owners and rights are the target's own: the migrations set them. Rate limits are not durable either.
         string[] arguments = ["--format=custom", $"--snapshot={snapshot}", "--no-owner", "--no-privileges", "--no-unlogged-table-data"];
-        using var process = await StartAsync("pg_dump", connectionString, arguments, ct);
-        var messages = process.StandardError.ReadToEndAsync(ct);
-        try
-        {
-            await write(process.StandardOutput.BaseStream);
-            await EndAsync(process, messages, ct);
-        }
-        catch
-        {
-            process.Kill();
-            throw;
-        }
+        return RunAsync("pg_dump", connectionString, arguments, process => write(process.StandardOutput.BaseStream), ct);
     }
 
-    public static async Task RestoreAsync(string connectionString, Stream dump, CancellationToken ct)
+    public static Task RestoreAsync(string connectionString, Stream dump, CancellationToken ct)
     {
         var database = new NpgsqlConnectionStringBuilder(connectionString).Database;
-        using var process = await StartAsync(
-            "pg_restore",
-            connectionString,
-            ["--exit-on-error", "--no-owner", "--no-privileges", $"--dbname={database}"],
-            ct
-        );
-        var messages = process.StandardError.ReadToEndAsync(ct);
-        try
+        string[] arguments = ["--exit-on-error", "--no-owner", "--no-privileges", $"--dbname={database}"];
+        return RunAsync("pg_restore", connectionString, arguments, FeedAsync, ct);
+
+        async Task FeedAsync(Process process)
         {
             try
             {
@@ -51,31 +36,14 @@ internal static class PostgresPrograms
             }
 
             process.StandardInput.Close();
-            await EndAsync(process, messages, ct);
-        }
-        catch
-        {
-            process.Kill();
-            throw;
         }
     }
 
-    private static async Task EndAsync(Process process, Task<string> messages, CancellationToken ct)
-    {
-        await process.WaitForExitAsync(ct);
-        if (process.ExitCode != 0)
-        {
-            throw new CommandException(
-                $"{Path.GetFileName(process.StartInfo.FileName)} failed: {(await messages).Trim()}\n"
-                    + "If it has another version than the server, install the server's version of the package postgresql-client."
-            );
-        }
-    }
-
-    private static async Task<Process> StartAsync(
+    private static async Task RunAsync(
         string program,
         string connectionString,
-        IEnumerable<string> arguments,
+        string[] arguments,
+        Func<Process, Task> transfer,
         CancellationToken ct
     )
     {
@@ -85,25 +53,38 @@ internal static class PostgresPrograms
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            // Not as arguments, which every user of the machine can read.
+            Environment =
+            {
+                ["PGHOST"] = connection.Host,
+                ["PGPORT"] = connection.Port.ToString(),
+                ["PGUSER"] = connection.Username,
+                ["PGPASSWORD"] = connection.Password,
+                ["PGDATABASE"] = connection.Database,
+                ["PGSSLROOTCERT"] = connection.RootCertificate,
+                ["PGSSLMODE"] = ModeOf(connection.SslMode),
+            },
         };
-        // Not as arguments, which every user of the machine can read.
-        foreach (
-            var (name, value) in ((string, string?)[])
-                [
-                    ("PGHOST", connection.Host),
-                    ("PGPORT", connection.Port.ToString()),
-                    ("PGUSER", connection.Username),
-                    ("PGPASSWORD", connection.Password),
-                    ("PGDATABASE", connection.Database),
-                    ("PGSSLROOTCERT", connection.RootCertificate),
-                    ("PGSSLMODE", ModeOf(connection.SslMode)),
-                ]
-        )
+        using var process = Process.Start(start)!;
+        var messages = process.StandardError.ReadToEndAsync(ct);
+        try
         {
-            start.Environment[name] = value;
+            await transfer(process);
+            await process.WaitForExitAsync(ct);
+        }
+        catch
+        {
+            process.Kill();
+            throw;
         }
 
-        return Process.Start(start)!;
+        if (process.ExitCode != 0)
+        {
+            throw new CommandException(
+                $"{program} failed: {(await messages).Trim()}\n"
+                    + "If it has another version than the server, install the server's version of the package postgresql-client."
+            );
+        }
     }
 
     private static string ModeOf(SslMode mode) =>
