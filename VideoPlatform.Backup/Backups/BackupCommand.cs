@@ -159,7 +159,7 @@ internal sealed class BackupCommand(PlatformStores stores, IBackupPlace place, T
                         return false;
                     }
 
-                    await using CheckedStream source = new(content, file.Name, file.Bytes, file.Sha256);
+                    await using CheckedStream source = new(content, file.Name, file);
                     await place.WriteAsync(KnownBackup.Objects + file.Name, source, file.Bytes, stop);
                     copy = source.File;
                 }

@@ -57,7 +57,7 @@ internal sealed class FileRestorer(PlatformStores stores, IBackupPlace place)
             return false;
         }
 
-        await using CheckedStream content = new(stored, file.Name, file.Bytes, file.Sha256);
+        await using CheckedStream content = new(stored, file.Name, file);
         try
         {
             await content.CopyToAsync(Stream.Null, ct);
@@ -71,6 +71,6 @@ internal sealed class FileRestorer(PlatformStores stores, IBackupPlace place)
 
     private async Task<Stream?> OpenAsync(StoredFile file, CancellationToken ct) =>
         await place.OpenReadAsync(KnownBackup.Objects + file.Name, ct) is { } content
-            ? new CheckedStream(content, file.Name, file.Bytes, file.Sha256)
+            ? new CheckedStream(content, file.Name, file)
             : null;
 }

@@ -63,7 +63,7 @@ internal sealed record KnownBackup(string Name, bool IsComplete)
     /// <summary>Opens a file that the manifest names. Its end is reported only if it is intact.</summary>
     public async Task<Stream> OpenAsync(IBackupPlace place, StoredFile file, CancellationToken ct) =>
         await place.OpenReadAsync(Folder + file.Name, ct) is { } content
-            ? new CheckedStream(content, Folder + file.Name, file.Bytes, file.Sha256)
+            ? new CheckedStream(content, Folder + file.Name, file)
             : throw new InvalidDataException($"{Folder}{file.Name} is missing");
 
     /// <summary>Deletes the backup, its manifest first, so that no incomplete one looks complete.</summary>

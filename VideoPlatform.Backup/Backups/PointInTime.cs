@@ -37,8 +37,7 @@ internal sealed class PointInTime : IAsyncDisposable
     /// <exception cref="CommandException">Another backup or comparison is running.</exception>
     public static async Task<PointInTime> TakeAsync(PlatformStores stores, CancellationToken ct)
     {
-        PointInTime point = new();
-        await point.HoldDeletionsAsync(stores, ct);
+        var point = await HoldAsync(stores, ct);
         try
         {
             // The chunk store's snapshot is the later one: it has every copy that the other one mentions.
@@ -54,11 +53,26 @@ internal sealed class PointInTime : IAsyncDisposable
     }
 
     /// <summary>Only keeps the platform from deleting objects and chunks.</summary>
-    public static async Task<IAsyncDisposable> HoldAsync(PlatformStores stores, CancellationToken ct)
+    public static async Task<PointInTime> HoldAsync(PlatformStores stores, CancellationToken ct)
     {
         PointInTime point = new();
-        await point.HoldDeletionsAsync(stores, ct);
-        return point;
+        try
+        {
+            foreach (var database in (NpgsqlDataSource[])[stores.Videos, stores.Chunks])
+            {
+                point._holds.Add(await database.OpenConnectionAsync(ct));
+                await DeletionHold.TakeAsync(point._holds[^1], ct);
+            }
+
+            return point;
+        }
+        catch (Exception exception)
+        {
+            await point.DisposeAsync();
+            throw exception is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable }
+                ? new CommandException("Another backup, restore or comparison of this platform is running. Wait for its end.")
+                : exception;
+        }
     }
 
     /// <exception cref="NpgsqlException">A connection was lost, so that objects can have been deleted since.</exception>
@@ -80,25 +94,6 @@ internal sealed class PointInTime : IAsyncDisposable
         foreach (var hold in _holds)
         {
             await hold.DisposeAsync(); // the pool's reset of the session releases the lock
-        }
-    }
-
-    private async Task HoldDeletionsAsync(PlatformStores stores, CancellationToken ct)
-    {
-        try
-        {
-            foreach (var database in (NpgsqlDataSource[])[stores.Videos, stores.Chunks])
-            {
-                _holds.Add(await database.OpenConnectionAsync(ct));
-                await DeletionHold.TakeAsync(_holds[^1], ct);
-            }
-        }
-        catch (Exception exception)
-        {
-            await DisposeAsync();
-            throw exception is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable }
-                ? new CommandException("Another backup, restore or comparison of this platform is running. Wait for its end.")
-                : exception;
         }
     }
 }

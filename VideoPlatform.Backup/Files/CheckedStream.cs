@@ -7,9 +7,8 @@ namespace VideoPlatform.Backup.Files;
 /// last read throws, so the writer of a copy does not complete it.
 /// </summary>
 /// <param name="source">Is disposed with this stream.</param>
-/// <param name="bytes">The expected length, or <see langword="null"/> for any.</param>
-/// <param name="sha256">The expected digest, or <see langword="null"/> for any.</param>
-internal sealed class CheckedStream(Stream source, string name, long? bytes = null, string? sha256 = null) : ForwardOnlyReadStream
+/// <param name="expected">The length and, if known, the digest. <see langword="null"/> for any content.</param>
+internal sealed class CheckedStream(Stream source, string name, StoredFile? expected = null) : ForwardOnlyReadStream
 {
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
     private long _read;
@@ -49,12 +48,12 @@ internal sealed class CheckedStream(Stream source, string name, long? bytes = nu
         }
 
         var digest = Convert.ToHexStringLower(_hash.GetHashAndReset());
-        if (bytes is { } expected && expected != _read)
+        if (expected is not null && expected.Bytes != _read)
         {
-            throw new InvalidDataException($"{name} has {_read:N0} bytes instead of {expected:N0}");
+            throw new InvalidDataException($"{name} has {_read:N0} bytes instead of {expected.Bytes:N0}");
         }
 
-        if (sha256 is not null && sha256 != digest)
+        if (expected?.Sha256 is { } sha256 && sha256 != digest)
         {
             throw new InvalidDataException($"{name} has other content than was stored: its SHA-256 differs");
         }

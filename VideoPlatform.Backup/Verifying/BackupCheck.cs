@@ -53,7 +53,7 @@ internal sealed class BackupCheck(IBackupPlace place, TextWriter output)
             return;
         }
 
-        await using CheckedStream content = new(stored, name, file.Bytes, file.Sha256);
+        await using CheckedStream content = new(stored, name, file);
         try
         {
             await content.CopyToAsync(Stream.Null, ct);
