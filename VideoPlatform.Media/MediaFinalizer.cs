@@ -49,8 +49,6 @@ public static class MediaFinalizer
     private static MediaFile? ChoosePoster(List<ChunkResult> chunks)
     {
         var candidates = chunks.Select(chunk => chunk.Poster).OfType<MediaFile>().ToList();
-        return candidates.Count == 0
-            ? null
-            : candidates.First(poster => poster.Bytes >= PosterDetail * candidates.Max(other => other.Bytes));
+        return candidates.Find(poster => poster.Bytes >= PosterDetail * candidates.Max(other => other.Bytes));
     }
 }

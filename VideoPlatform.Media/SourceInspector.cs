@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Microsoft.AspNetCore.Http.Extensions;
 using VideoPlatform.Media.Boxes;
 using VideoPlatform.Media.Ffmpeg;
 using VideoPlatform.Media.Planning;
@@ -93,18 +94,10 @@ public sealed class SourceInspector(FfmpegRunner ffmpeg)
             await using (source)
             {
                 file.Position = from;
-                var buffer = new byte[256 << 10];
-                while (file.Position < to)
-                {
-                    var read = await source.ReadAsync(buffer.AsMemory(0, (int)Math.Min(buffer.Length, to - file.Position)), ct);
-                    if (read == 0)
-                    {
-                        return false;
-                    }
-                    await file.WriteAsync(buffer.AsMemory(0, read), ct);
-                }
+                await StreamCopyOperation.CopyToAsync(source, file, to - from, bufferSize: 256 << 10, ct);
             }
-            return true;
+
+            return file.Position == to;
         }
     }
 
