@@ -77,6 +77,11 @@ public static class WebhookEventDocs
             "A live stream could not be provisioned, or was abandoned",
             $$"""{{{Stream}},"status":"FAILED","reason":"No confirmation came within 900 s."}"""
         ),
+        Of<StreamEventData>(
+            WebhookEvents.StreamInput,
+            "A live stream's input cannot be shown, lacks something, or is complete again",
+            $$"""{{{Stream}},"status":"READY","reason":"The input has no sound."}"""
+        ),
         Of<QuotaExceededData>(
             WebhookEvents.QuotaExceeded,
             "The daily quota is used up; sent once a day",

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Lifecycle.Contracts.Webhooks;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.AspNetCore.Mvc.ApiExplorer;
@@ -146,6 +147,16 @@ public sealed class OpenApiTests(SharedStore shared) : IClassFixture<SharedStore
             );
             Assert.Equal(row.IsDataPlane, endpoint.Metadata.GetMetadata<DataPlaneAttribute>() is not null);
         }
+    }
+
+    [Fact]
+    public void Every_webhook_event_has_an_example_and_a_row_in_the_lifecycle()
+    {
+        var events = typeof(WebhookEvents).GetFields().Select(field => (string)field.GetValue(null)!).ToList();
+        var lifecycle = File.ReadAllText(Repository.PathOf("docs/lifecycle.md"));
+
+        Assert.Equal(events.Order(), WebhookEventDocs.All.Select(sent => sent.Name).Order());
+        Assert.All(events, name => Assert.Contains($"`{name}`", lifecycle, StringComparison.Ordinal));
     }
 
     /// <summary>Each example deserializes into its type without unknown members, and satisfies its schema.</summary>
