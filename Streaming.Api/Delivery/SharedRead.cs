@@ -4,7 +4,7 @@ namespace Streaming.Api.Delivery;
 /// Runs one read at a time. Each caller gets the result of a read that began after its call, so replicas that read the same database never
 /// show less than another has shown before. Callers that arrive during a read share the next one.
 /// </summary>
-internal sealed class SharedRead<T>(TimeProvider time)
+public sealed class SharedRead<T>(TimeProvider time)
 {
     /// <summary>A request waits for two reads at most. Both end well before the gateway's timeout of 10 s.</summary>
     private static readonly TimeSpan _within = TimeSpan.FromSeconds(2);

@@ -23,6 +23,29 @@ public sealed class DiskFolderTests : IDisposable
     }
 
     [Fact]
+    public void Other_users_cannot_enter_the_folders()
+    {
+        var root = Path.Combine(_root, "new");
+        using DiskFolder folder = new(root);
+
+        Assert.All([root, folder.Path], path => Assert.Equal((UnixFileMode)0b111_000_000, File.GetUnixFileMode(path)));
+    }
+
+    [Fact]
+    public void A_file_can_be_read_and_deleted_while_it_is_written()
+    {
+        using DiskFolder folder = new(_root);
+        var path = folder.NextFile();
+        using var written = DiskFolder.Create(path);
+        RandomAccess.Write(written, [7], 0);
+
+        Assert.Equal([7], File.ReadAllBytes(path));
+        DiskFolder.TryDelete(path);
+        Assert.False(File.Exists(path));
+        DiskFolder.TryDelete($"{path}/missing");
+    }
+
+    [Fact]
     public void The_folder_of_a_killed_process_is_removed_by_the_next()
     {
         using DiskFolder alive = new(_root);

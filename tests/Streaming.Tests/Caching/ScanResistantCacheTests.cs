@@ -91,6 +91,62 @@ public sealed class ScanResistantCacheTests
         Assert.False(cache.TryAdd("exact", "", 1));
     }
 
+    [Fact]
+    public void A_removed_value_frees_its_weight_and_is_not_reported_as_evicted()
+    {
+        var cache = Make(10);
+        cache.TryAdd("removed", "", 10);
+
+        Assert.True(cache.Remove("removed"));
+        Assert.False(cache.Remove("removed"));
+        cache.TryAdd("next", "", 10);
+        Assert.True(cache.Contains("next"));
+        Assert.Empty(_gaveWay);
+    }
+
+    [Fact]
+    public void Keys_that_are_no_longer_read_give_way_to_those_that_are()
+    {
+        var cache = Make(100);
+        string[] stillRead = [.. Enumerable.Range(0, 20).Select(i => $"kept{i}")];
+        for (var i = 0; i < 1000; i++)
+        {
+            foreach (var key in stillRead.Where(key => !cache.TryGet(key, out _)))
+            {
+                Assert.True(i < 200, $"{key} was evicted in round {i}, long after the cache had filled.");
+                cache.TryAdd(key, "", 1);
+            }
+
+            cache.TryAdd($"brief{i}", "", 1);
+            Assert.True(cache.TryGet($"brief{i}", out _));
+        }
+
+        Assert.False(cache.Contains("brief0"));
+        for (var i = 0; i < 100; i++)
+        {
+            cache.TryAdd($"cold{i}", "", 1);
+        }
+
+        // Keys that were never read have a tenth of the capacity.
+        Assert.Equal(10, Enumerable.Range(0, 100).Count(i => cache.Contains($"cold{i}")));
+    }
+
+    [Fact]
+    public void A_key_that_comes_back_long_after_it_left_is_new()
+    {
+        var cache = Make(10);
+        for (var round = 0; round < 2; round++)
+        {
+            cache.TryAdd("back", "", 1);
+            for (var i = 0; i < 300; i++)
+            {
+                cache.TryAdd($"{round}-{i}", "", 1);
+            }
+
+            Assert.False(cache.Contains("back"));
+        }
+    }
+
     private ScanResistantCache<string> Make(long capacity) => new(capacity, (key, _, gaveWay) =>
         {
             if (gaveWay)
