@@ -35,6 +35,11 @@ public static class MigratedDatabase
     /// <summary>Drops the databases that this process has created. Those of a whole run would take gigabytes.</summary>
     public static async Task DropAllAsync(string server)
     {
+        if (_created.IsEmpty)
+        {
+            return; // scripts/mutation runs without a server
+        }
+
         await using var source = NpgsqlDataSource.Create(server);
         while (_created.TryDequeue(out var name))
         {
