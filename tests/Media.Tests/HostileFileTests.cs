@@ -78,8 +78,11 @@ public sealed class HostileFileTests
     }
 
     /// <summary>Changes some bytes of valid files. Each must be planned or refused permanently.</summary>
-    [Fact]
-    public async Task Changed_files_are_encoded_or_refused()
+    [Theory]
+    [InlineData(6)]
+    [InlineData(100, Traits = ["Category", "Long"])]
+    [InlineData(1000, Traits = ["Category", "Soak"])]
+    public async Task Changed_files_are_encoded_or_refused(int files)
     {
         string[] kinds = ["mp4", "mkv", "ts", "avi", "flv", "ogg"];
         List<byte[]> originals = [];
@@ -104,7 +107,7 @@ public sealed class HostileFileTests
 
         Random random = new(4);
         var outcomes = new Dictionary<string, int>(StringComparer.Ordinal);
-        for (var i = 0; i < Amount.Of(6, 1000); i++)
+        for (var i = 0; i < files; i++)
         {
             var content = originals[i % kinds.Length].ToArray();
             for (var changes = random.Next(1, 12); changes > 0; changes--)

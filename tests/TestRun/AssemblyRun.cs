@@ -14,7 +14,7 @@ internal enum Lane
     /// <summary>Includes the long tests.</summary>
     Full,
 
-    /// <summary>Only the tests that search for new faults until a time limit.</summary>
+    /// <summary>Only the tests that take longest: searches for new faults, and runs that show slow growth.</summary>
     Soak,
 
     /// <summary>The tests that need Podman, and the lifecycle's tests with the images of the stores.</summary>
@@ -24,8 +24,19 @@ internal enum Lane
 /// <param name="Failure">Message and stack trace, or <see langword="null"/> if the test passed.</param>
 internal sealed record TestResult(string Name, double Seconds, string? Failure);
 
-/// <summary>Runs one test assembly in its own process. Writes its output to NAME.log and its results to NAME.xml.</summary>
-internal sealed class AssemblyRun(string name, TimeSpan budget, string results)
+/// <summary>The tests that one process runs.</summary>
+/// <param name="BudgetSeconds">For the usual tests. Other lanes have six times as long.</param>
+/// <param name="SharesServers">Whether it uses the run's Postgres, RabbitMQ and S3, or starts platforms of its own.</param>
+internal sealed record Part(string Assembly, int BudgetSeconds, bool SharesServers = true)
+{
+    public string Name { get; init; } = Assembly;
+
+    /// <summary>The arguments with which xUnit selects these tests, if they are not all of the assembly.</summary>
+    public IReadOnlyList<string> Filter { get; init; } = [];
+}
+
+/// <summary>Runs one part in its own process. Writes its output to NAME.log and its results to NAME.xml.</summary>
+internal sealed class AssemblyRun(Part part, Lane lane, string results)
 {
     /// <summary>A hung test must not use up the time of a CI run.</summary>
     private static readonly TimeSpan _atMost = TimeSpan.FromMinutes(40);
@@ -33,6 +44,7 @@ internal sealed class AssemblyRun(string name, TimeSpan budget, string results)
     /// <summary>How long an assembly has after Ctrl-C to end itself and its processes.</summary>
     private static readonly TimeSpan _endsWithin = TimeSpan.FromSeconds(40);
 
+    private readonly TimeSpan _budget = TimeSpan.FromSeconds(lane == Lane.Usual ? part.BudgetSeconds : 6 * part.BudgetSeconds);
     private TimeSpan _took;
 
     public IReadOnlyList<TestResult> Tests { get; private set; } = [];
@@ -42,32 +54,27 @@ internal sealed class AssemblyRun(string name, TimeSpan budget, string results)
     /// <summary>Failed and skipped tests, and failures outside of tests.</summary>
     public int Broken => Tests.Count - Passed;
 
-    public bool IsOverBudget => _took > budget;
+    public bool IsOverBudget => _took > _budget;
 
     public string Line =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{name, -16} {Passed, 5} passed {Broken, 3} failed {_took.TotalSeconds, 6:0} s of {budget.TotalSeconds:0}"
+            $"{part.Name, -16} {Passed, 5} passed {Broken, 3} failed {_took.TotalSeconds, 6:0} s of {_budget.TotalSeconds:0}"
         );
 
-    private string LogFile => Path.Combine(results, $"{name}.log");
+    private string LogFile => Path.Combine(results, $"{part.Name}.log");
 
-    public async Task RunAsync(
-        int seed,
-        Lane lane,
-        IReadOnlyList<string> names,
-        IReadOnlyDictionary<string, string> environment,
-        CancellationToken stop
-    )
+    public async Task RunAsync(int seed, IReadOnlyList<string> names, IEnumerable<(string, string)> environment, CancellationToken stop)
     {
-        var xml = Path.Combine(results, $"{name}.xml");
+        var xml = Path.Combine(results, $"{part.Name}.xml");
         var full = lane is Lane.Full or Lane.Soak;
         string[] selection =
         [
+            .. part.Filter,
             .. names.SelectMany(each => (string[])["-method", $"*{each}*"]),
             .. lane switch
             {
-                Lane.Containers when name == "AppHost.Tests" => ["-trait", "Category=Containers"],
+                Lane.Containers when part.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
                 _ when names.Count > 0 => Without("Containers"),
                 Lane.Soak => ["-trait", "Category=Soak"],
                 Lane.Full => Without("Soak", "Containers"),
@@ -76,7 +83,7 @@ internal sealed class AssemblyRun(string name, TimeSpan budget, string results)
         ];
         ProcessStartInfo start = new(
             "dotnet",
-            ["exec", Repository.ProgramOf(name), "-noColor", "-noLogo", "-preEnumerateTheories", "-xml", xml, .. selection]
+            ["exec", Repository.ProgramOf(part.Assembly), "-noColor", "-noLogo", "-preEnumerateTheories", "-xml", xml, .. selection]
         )
         {
             RedirectStandardOutput = true,
@@ -87,7 +94,9 @@ internal sealed class AssemblyRun(string name, TimeSpan budget, string results)
             start.Environment[variable] = value;
         }
 
-        start.Environment[Repository.ResultsVariable] = results;
+        // Two parts of one assembly would write files of the same names.
+        start.Environment[Repository.ResultsVariable] =
+            part.Name == part.Assembly ? results : Directory.CreateDirectory(Path.Combine(results, part.Name)).FullName;
         start.Environment[RunOrder.SeedVariable] = $"{seed}";
         start.Environment[Amount.FullVariable] = full ? "1" : "0";
         // Avoids optimizations that only pay off after minutes. Child processes inherit it.
@@ -145,7 +154,7 @@ internal sealed class AssemblyRun(string name, TimeSpan budget, string results)
             .. document
                 .Descendants("error")
                 .Select(error => new TestResult(
-                    $"{name}: {error.Attribute("type")?.Value} {error.Attribute("name")?.Value}",
+                    $"{part.Name}: {error.Attribute("type")?.Value} {error.Attribute("name")?.Value}",
                     0,
                     FailureOf(error)
                 )),
@@ -153,7 +162,7 @@ internal sealed class AssemblyRun(string name, TimeSpan budget, string results)
         if (Broken == 0 && (document.Root is null || exitCode != 0 || (Passed == 0 && !chosen)))
         {
             var end = string.Join('\n', File.ReadLines(LogFile).TakeLast(40));
-            Tests = [.. Tests, new($"{name}: exit code {exitCode} after {Passed} tests", 0, end)];
+            Tests = [.. Tests, new($"{part.Name}: exit code {exitCode} after {Passed} tests", 0, end)];
         }
     }
 

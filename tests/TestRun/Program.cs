@@ -9,8 +9,8 @@ const string Help = """
     ./test [--full | --soak | --containers] [--seed N] [--coverage] [NAME ...]
 
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock
-      --full     runs the long tests too, about an hour and a half
-      --soak     runs only the tests that search for new faults, such as random sources; about half an hour
+      --full     runs the long tests too, in under an hour
+      --soak     runs only what takes longest: random sources and targets, half a day of broadcast, an upgrade; about an hour
       --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about 20 minutes
       --seed N   runs the classes in the order of an earlier run, which printed its seed at the start
       --coverage measures which lines and branches of each project the tests execute: coverage.md
@@ -68,64 +68,60 @@ void Stop(PosixSignalContext signal)
 using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
 using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 
-// Budgets are seconds on two cores, twice the usual duration. These assemblies share one Postgres, RabbitMQ and S3. Those that keep the
-// cores busy come first, beside the end-to-end tests; the later ones mostly wait, so three assemblies run at a time then.
-ConcurrentQueue<(string Assembly, int Budget)> withServers = new([
-    ("Lifecycle.Tests", 700),
-    ("Media.Tests", 600),
-    ("Worker.Tests", 450),
-    ("Storage.Tests", 450),
-    ("Streaming.Tests", 300),
-    ("Live.Tests", 300),
-    ("Backup.Tests", 300),
-    ("Web.Tests", 100),
-]);
+// Three parts run at a time, which keeps two cores busy. Those that mostly wait come first. The media engine, which can use all cores
+// until its last test, comes late. Budgets are seconds on two cores, about twice the usual duration.
+const int PartsAtATime = 3;
+const string BrowserTests = "EndToEnd.Tests.Browser";
+Part endToEnd = new("EndToEnd.Tests", 1200, SharesServers: false);
+Part[] parts =
+[
+    // The tests of a platform run one after the other. With the long ones that would take over an hour, so browsers get a second platform.
+    .. lane == Lane.Full && names.Count == 0
+        ?
+        [
+            endToEnd with
+            {
+                Filter = ["-nonamespace", BrowserTests],
+            },
+            endToEnd with
+            {
+                Name = "Browser",
+                Filter = ["-namespace", BrowserTests],
+            },
+        ]
+        : (Part[])[endToEnd],
+    new("Worker.Tests", 500),
+    new("Lifecycle.Tests", 700),
+    new("AppHost.Tests", 400, SharesServers: false),
+    new("Storage.Tests", 450),
+    new("Live.Tests", 300),
+    new("Streaming.Tests", 300),
+    new("Media.Tests", 600),
+    new("Backup.Tests", 300),
+    new("Web.Tests", 100),
+];
+ConcurrentQueue<Part> waiting = new(parts.Where(part => lane != Lane.Containers || part.Name is "AppHost.Tests" or "Lifecycle.Tests"));
 ConcurrentQueue<AssemblyRun> runs = [];
-async Task RunAsync(string assembly, int budget, IReadOnlyDictionary<string, string> environment)
-{
-    if (stop.IsCancellationRequested || (lane == Lane.Containers && assembly is not ("AppHost.Tests" or "Lifecycle.Tests")))
-    {
-        return;
-    }
-
-    AssemblyRun run = new(assembly, TimeSpan.FromSeconds(lane == Lane.Usual ? budget : 6 * budget), results);
-    await run.RunAsync(seed, lane, names, environment, stop.Token);
-    runs.Enqueue(run);
-    Console.WriteLine(run.Line);
-}
-
 await using (Servers servers = new() { AsContainers = lane == Lane.Containers })
 {
     var started = servers.InitializeAsync().AsTask();
-    async Task HelpAsync()
+    async Task RunWaitingAsync()
     {
-        await started;
-        Dictionary<string, string> environment = new(StringComparer.Ordinal)
+        while (!stop.IsCancellationRequested && waiting.TryDequeue(out var part))
         {
-            [Servers.PostgresVariable] = servers.Postgres,
-            [Servers.RabbitMQVariable] = servers.RabbitMQ,
-            [Servers.StorageVariable] = servers.Storage,
-        };
-        while (withServers.TryDequeue(out var next))
-        {
-            await RunAsync(next.Assembly, next.Budget, environment);
+            if (part.SharesServers)
+            {
+                await started;
+            }
+
+            AssemblyRun run = new(part, lane, results);
+            await run.RunAsync(seed, names, part.SharesServers ? servers.Variables : [], stop.Token);
+            runs.Enqueue(run);
+            Console.WriteLine(run.Line);
         }
     }
 
-    Dictionary<string, string> withoutServers = new(StringComparer.Ordinal); // for the assemblies that start platforms of their own
-    async Task RunAppHostAsync()
-    {
-        await RunAsync("AppHost.Tests", 400, withoutServers);
-        await HelpAsync();
-    }
-
-    async Task RunEndToEndAsync()
-    {
-        await RunAsync("EndToEnd.Tests", 1200, withoutServers);
-        await Task.WhenAll(RunAppHostAsync(), HelpAsync());
-    }
-
-    await Task.WhenAll(HelpAsync(), RunEndToEndAsync());
+    await Task.WhenAll([started, .. Enumerable.Range(0, PartsAtATime).Select(_ => RunWaitingAsync())]);
 }
 
 Console.WriteLine("\nThe slowest tests, seconds:");

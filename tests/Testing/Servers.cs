@@ -13,12 +13,9 @@ namespace Testing;
 /// </summary>
 public sealed class Servers : IAsyncLifetime
 {
-    /// <summary>The environment variables with which <c>./test</c> passes its servers to the assemblies.</summary>
-    public const string PostgresVariable = "TESTING_POSTGRES";
-
-    public const string RabbitMQVariable = "TESTING_RABBITMQ";
-
-    public const string StorageVariable = "TESTING_STORAGE";
+    private const string PostgresVariable = "TESTING_POSTGRES";
+    private const string RabbitMQVariable = "TESTING_RABBITMQ";
+    private const string StorageVariable = "TESTING_STORAGE";
 
     private static readonly TimeSpan _startWithin = TimeSpan.FromMinutes(3);
 
@@ -32,6 +29,10 @@ public sealed class Servers : IAsyncLifetime
     public string RabbitMQ { get; private set; } = "";
 
     public string Storage { get; private set; } = "";
+
+    /// <summary>The environment with which <c>./test</c> passes its servers to the assemblies.</summary>
+    public IReadOnlyList<(string Name, string Value)> Variables =>
+        [(PostgresVariable, Postgres), (RabbitMQVariable, RabbitMQ), (StorageVariable, Storage)];
 
     public async ValueTask InitializeAsync()
     {
@@ -91,7 +92,7 @@ public sealed class Servers : IAsyncLifetime
         {
             await _own.DisposeAsync();
         }
-        else if (Postgres.Contains('=', StringComparison.Ordinal)) // not the "none" of scripts/mutation
+        else
         {
             await MigratedDatabase.DropAllAsync(Postgres);
         }

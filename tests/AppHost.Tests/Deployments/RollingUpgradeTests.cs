@@ -1,5 +1,4 @@
 using Npgsql;
-using Testing.Media;
 using VideoPlatform.Data;
 using VideoPlatform.Migrations;
 
@@ -39,7 +38,7 @@ public sealed class RollingUpgradeTests : IDisposable
     public void Dispose() => _state.Delete(recursive: true);
 
     [Fact]
-    [Trait("Category", "Long")]
+    [Trait("Category", "Soak")]
     public async Task Services_are_replaced_one_by_one_and_back_again_and_nothing_is_lost()
     {
         using var previous = await PreviousVersion.BuildAsync();

@@ -19,7 +19,8 @@ public sealed class LongBroadcastTests(LiveStack stack) : IClassFixture<LiveStac
 
     [Theory]
     [InlineData(10)]
-    [InlineData(12 * 60, Traits = ["Category", "Long"])]
+    [InlineData(70, Traits = ["Category", "Long"])]
+    [InlineData(12 * 60, Traits = ["Category", "Soak"])]
     public async Task Rows_objects_and_playlists_stay_as_large_as_the_window(int minutes)
     {
         ObjectStore objects = stack.Store.Get<ObjectStore>();
