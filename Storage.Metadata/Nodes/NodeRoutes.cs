@@ -139,11 +139,7 @@ internal static class NodeRoutes
 
     private static async Task<IResult> HealthyAsync(NodeRegistry registry, CancellationToken ct) =>
         PlainJson.Answer(
-            [
-                .. (await registry.EntriesAsync(ct))
-                    .Where(node => node.Status == NodeState.Healthy)
-                    .OrderBy(node => node.DiskUsagePercent),
-            ],
+            [.. (await registry.EntriesAsync(ct)).Where(node => node.Status == NodeState.Healthy).OrderBy(node => node.DiskUsagePercent)],
             NodeRouteJson.Default.IReadOnlyListNodeEntry
         );
 

@@ -70,7 +70,5 @@ internal sealed class FileRestorer(PlatformStores stores, IBackupPlace place)
     }
 
     private async Task<Stream?> OpenAsync(StoredFile file, CancellationToken ct) =>
-        await place.OpenReadAsync(KnownBackup.Objects + file.Name, ct) is { } content
-            ? new CheckedStream(content, file.Name, file)
-            : null;
+        await place.OpenReadAsync(KnownBackup.Objects + file.Name, ct) is { } content ? new CheckedStream(content, file.Name, file) : null;
 }
