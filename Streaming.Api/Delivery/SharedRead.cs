@@ -15,7 +15,7 @@ public sealed class SharedRead<T>(TimeProvider time)
     private Task _last = Task.CompletedTask;
     private long _triedAt;
 
-    /// <summary>The time since the last read. Failed reads count too, so that not every request waits for an unavailable database.</summary>
+    /// <summary>The time since the last read, even a failed one, so that not every request waits for an unavailable database.</summary>
     public TimeSpan Age => time.GetElapsedTime(Volatile.Read(ref _triedAt));
 
     /// <param name="read">The same for all callers, who share it and its token.</param>
