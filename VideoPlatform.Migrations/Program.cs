@@ -16,6 +16,7 @@ foreach (var database in PlatformDatabase.All)
 {
     var connection = Required($"ConnectionStrings:{database.Name}");
     await PlatformDatabase.CreateAsync(connection, CancellationToken.None);
-    await using var source = NpgsqlDataSource.Create(connection);
+    // Without a timeout, because building an index takes as long as its table is large.
+    await using var source = NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder(connection) { CommandTimeout = 0 });
     await database.PrepareAsync(source, role => Required($"Roles:{role}"), logs, CancellationToken.None);
 }
