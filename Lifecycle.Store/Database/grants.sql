@@ -35,3 +35,6 @@ grant select on videos, video_versions, early_segments, jobs, edge_copies, strea
 grant select (job_id) on dead_letters to streaming_api;
 grant select, insert, update on video_views to streaming_api;
 grant select (id, owner_id, public_key) on signing_keys to streaming_api;
+
+-- The triggers that keep totals run with the owner's rights. No service may call their functions, or attach them to a table of its own.
+revoke execute on all functions in schema public from public;

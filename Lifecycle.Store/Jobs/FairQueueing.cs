@@ -79,7 +79,10 @@ internal static class FairQueueing
         database.Source.ExecuteAsync(
             """
             delete from turns o where o.served < (select served - $1 from turns where owner = '*')
-            and not exists (select from tasks t where t.owner = o.owner and t.state in ('waiting', 'runnable', 'leased'))
+            -- Each of these states has its own index. Only finalize tasks wait.
+            and not exists (select from tasks t where t.owner = o.owner and t.state = 'waiting' and t.kind = 'finalize')
+            and not exists (select from tasks t where t.owner = o.owner and t.state = 'runnable')
+            and not exists (select from tasks t where t.owner = o.owner and t.state = 'leased')
             """,
             [Credit],
             ct

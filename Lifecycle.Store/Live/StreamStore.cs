@@ -211,7 +211,7 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
         await database.Source.ListAsync(
             $"""
             select {Columns} from streams s left join live_sessions l on l.stream_id = s.id
-            where s.persisted_at is not null and ($1 or s.owner_id is not distinct from $2::uuid)
+            where s.persisted_at is not null and ($1 or s.owner_id = $2::uuid or (s.owner_id is null and $2 is null))
                 and ($3::text is null or (s.accepted_at, s.id) < (select accepted_at, id from streams where id = $3))
             order by s.accepted_at desc, s.id desc limit $4
             """,

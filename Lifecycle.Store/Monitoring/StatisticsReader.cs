@@ -37,7 +37,7 @@ public sealed record PlatformStatistics(
 /// <param name="ProcessedJobs">Jobs that it finished.</param>
 public sealed record WorkerStatistics(string Id, bool IsHealthy, DateTimeOffset LastSeen, Guid? JobId, Guid? OwnerId, long ProcessedJobs);
 
-/// <summary>Calculates statistics from the rows themselves. There are no counters that could drift.</summary>
+/// <summary>Calculates statistics from recent rows. Counts over all time are in <c>totals</c>, which triggers keep exact.</summary>
 public sealed class StatisticsReader(LifecycleDatabase database)
 {
     private static readonly TimeSpan _lately = TimeSpan.FromHours(24);
@@ -45,7 +45,7 @@ public sealed class StatisticsReader(LifecycleDatabase database)
     public async Task<PlatformStatistics> ReadAsync(CancellationToken ct)
     {
         var jobs = await database.Source.ListAsync(
-            "select state, count(*) from jobs group by state",
+            "select name, sum(amount)::bigint from totals where kind = 'jobs' group by name having sum(amount) <> 0",
             [],
             row => KeyValuePair.Create(JobLifecycle.Table.Parse(row.GetString(0)), row.GetInt64(1)),
             ct
@@ -84,6 +84,21 @@ public sealed class StatisticsReader(LifecycleDatabase database)
         )!;
     }
 
+    /// <summary>Replaces the rows of each total with their sum. Rows that another replica is folding are skipped.</summary>
+    public Task FoldTotalsAsync(CancellationToken ct) =>
+        database.Source.ExecuteAsync(
+            """
+            with folded as (
+                delete from totals where ctid = any(array(
+                    select ctid from totals where (kind, name) in (select kind, name from totals group by kind, name having count(*) > 1)
+                    for update skip locked))
+                returning kind, name, amount)
+            insert into totals (kind, name, amount) select kind, name, sum(amount) from folded group by kind, name having sum(amount) <> 0
+            """,
+            [],
+            ct
+        );
+
     public async Task<IReadOnlyList<WorkerStatistics>> ReadWorkersAsync(CancellationToken ct) =>
         await database.Source.ListAsync(
             """
@@ -93,8 +108,7 @@ public sealed class StatisticsReader(LifecycleDatabase database)
                 select distinct on (t.worker_id) t.worker_id, t.job_id, v.owner_id from tasks t join videos v on v.id = t.video_id
                 where t.state = 'leased' order by t.worker_id, t.started_at) held on held.worker_id = w.id
             left join (
-                select r.worker_id, count(*) as jobs from task_runs r join tasks t on t.id = r.task_id
-                where t.kind = 'finalize' and r.outcome = 'Completed' group by r.worker_id) done on done.worker_id = w.id
+                select name, sum(amount)::bigint as jobs from totals where kind = 'processed' group by name) done on done.name = w.id
             where w.last_seen > now() - $2 order by length(w.id), w.id
             """,
             [WorkerRegistry.OfflineAfter, WorkerRegistry.ForgottenAfter],

@@ -239,12 +239,12 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
         (long)
             await database.Source.ScalarAsync<decimal>(
                 """
-                select (coalesce(sum(source_bytes), 0)
+                select (coalesce(sum(amount), 0)
                     + coalesce((
                         select sum(s.total_size) from upload_sessions s join videos v on v.id = s.video_id where v.state = 'UPLOADING'), 0)
                     + coalesce((
-                        select sum((file ->> 'bytes')::bigint) from jobs j, jsonb_array_elements(j.output -> 'files') file), 0))::numeric
-                from videos where state <> 'DELETED' or id in (select video_id from restorable_videos)
+                        select sum((select source_bytes from videos where id = r.video_id)) from restorable_videos r), 0))::numeric
+                from totals where kind = 'bytes'
                 """,
                 [],
                 ct

@@ -71,6 +71,9 @@ public static class MonitoringRoutes
     {
         services.AddValidatedOptions<MonitoringOptions>(MonitoringOptions.Section);
         services.AddSingleton<PlatformSampler>();
+        services.AddPeriodicService<StatisticsReader>("folding of totals", TimeSpan.FromSeconds(10), (reader, ct) =>
+            reader.FoldTotalsAsync(ct)
+        );
         services.AddPeriodicService<PlatformSampler>(
             "metrics-sampler",
             provider => TimeSpan.FromSeconds(provider.GetOptions<MonitoringOptions>().MetricsInterval),
