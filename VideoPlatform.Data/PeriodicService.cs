@@ -18,6 +18,9 @@ public sealed partial class PeriodicService(
     ILogger<PeriodicService> logger
 ) : BackgroundService
 {
+    /// <summary>Runs one pass now, whatever the interval.</summary>
+    public Task PassAsync(CancellationToken ct) => pass(ct);
+
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using PeriodicTimer timer = new(every, time);

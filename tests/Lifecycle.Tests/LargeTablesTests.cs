@@ -1,0 +1,274 @@
+using System.Text.Json;
+using Lifecycle.Contracts.Jobs;
+using Lifecycle.Store.Chunks;
+using Lifecycle.Store.Edge;
+using Lifecycle.Store.Live;
+using Lifecycle.Store.Monitoring;
+using Lifecycle.Store.Objects;
+using Lifecycle.Store.Tasks;
+using Lifecycle.Store.Uploads;
+using Lifecycle.Store.Videos;
+using Lifecycle.Tests.Webhooks;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Npgsql;
+using VideoPlatform.Data;
+
+namespace Lifecycle.Tests;
+
+/// <summary>
+/// Tests that statements do not get slower as finished videos accumulate. The real code runs on a filled database, and auto_explain sends
+/// the executed plan of every statement as a notice, also of those in triggers and cascades.
+/// </summary>
+public sealed class LargeTablesTests(Servers servers)
+{
+    /// <summary>Rows that a node of a plan may read. Lists count up to 1,000 videos; large tables have 5,000 rows or more.</summary>
+    private const int MaxRows = 1500;
+
+    /// <summary>Finished videos of 2020. The first account owns all but ten. Ids sort by age, and before those of new rows.</summary>
+    private const string Fill = """
+        create function pg_temp.id(n int) returns uuid language sql immutable as 'select lpad(to_hex(n), 32, ''0'')::uuid';
+        insert into videos (id, state, sequence, version, file_name, source_bytes, owner_id, visibility, created_at, updated_at)
+        select pg_temp.id(n), case when n % 1000 = 1 then 'FAILED' else 'READY' end, 3, 1, 'a.mp4', 1000,
+            (select id from users where role = 'user' order by id offset (n % 1000 = 0)::int limit 1),
+            case when n % 10 = 0 then 'public' else 'unlisted' end, at, at
+        from generate_series(1, 10000) n, lateral (select timestamptz '2020-01-01' + n * interval '1 minute' as at) age;
+        insert into video_history (video_id, sequence, trigger, state) select id, n, 'Filled', state from videos, generate_series(1, 3) n;
+        insert into video_versions (video_id, version, catalogue, conformance, media)
+        select id, 1, '{"version":1,"durationSeconds":1,"video":[],"audio":[]}', '{}', '{}' from videos;
+        insert into video_order select id, owner_id, md5(id::text), updated_at from videos;
+        insert into video_words
+        select id, owner_id, to_tsvector('simple', 'holiday' || case when state = 'FAILED' then ' zebra' else '' end)
+            || array_to_tsvector(array['@' || owner_id, '+' || visibility]) from videos;
+        delete from unindexed_videos;
+        insert into jobs (id, video_id, state, version, created_at, started_at, finished_at)
+        select id, id, case state when 'READY' then 'completed' else 'failed' end, 1, created_at, created_at, created_at from videos;
+        insert into tasks (id, job_id, video_id, kind, ordinal, state, priority, job_sequence)
+        select gen_random_uuid(), id, id, unnest(array['plan', 'finalize']), 0, 'done', 5, sequence from jobs;
+        insert into task_runs (task_id, lease_token, attempt, worker_id, outcome) select id, 0, 1, 'worker-old', 'Completed' from tasks;
+        insert into dead_letters (id, task_id, job_id, video_id, category, reason, attempts)
+        select t.id, t.id, j.id, j.id, 'media', 'Filled', 1 from jobs j join tasks t on t.job_id = j.id where j.state = 'failed';
+        insert into webhook_deliveries (id, webhook_id, event, payload, state, ended_at)
+        select j.id, w.id, 'job.completed', '', case j.state when 'failed' then 'failed' else 'delivered' end, now()
+        from jobs j, webhooks w;
+        insert into webhook_attempts (delivery_id, lease_token) select id, 0 from webhook_deliveries;
+        insert into streams (id, owner_id, title, start_time, ingest_endpoints, request_sha256, status, workflow_state, video_id,
+            accepted_at, persisted_at, ended_at)
+        select id, owner_id, 'Filled', created_at, '[]', '', 'COMPLETE', 'Succeeded', id, created_at, created_at, created_at
+        from videos order by id limit 5000;
+        insert into live_sessions (stream_id, state, slots, swept_at, sweeps) select id, 'closed', 1, ended_at, 2 from streams;
+        insert into chunk_uploads (id, video_id, title) select id, id, 'Filled' from videos order by id limit 5000;
+        insert into edge_copies (id, video_id) select id, id from videos where state = 'READY' order by id limit 5000;
+        insert into video_views (video_id, count) select id, 1 from videos;
+        insert into workers (id, instance, slots) values ('worker-old', gen_random_uuid(), 1);
+        insert into turns (owner, served) values ('left long ago', -1e9);
+        delete from totals where kind <> 'processed';
+        insert into totals select 'jobs', state, count(*) from jobs group by state
+        union all select 'bytes', '', sum(source_bytes) from videos;
+        analyze;
+        """;
+
+    private const string Explain = """
+        do $$
+        declare setting text;
+        begin
+            foreach setting in array array[
+                'session_preload_libraries = auto_explain', 'auto_explain.log_min_duration = 0', 'auto_explain.log_analyze = on',
+                'auto_explain.log_timing = off', 'auto_explain.log_nested_statements = on', 'auto_explain.log_format = json',
+                'auto_explain.log_level = notice']
+            loop
+                execute format('alter database %I set %s', current_database(), setting);
+            end loop;
+        end $$
+        """;
+
+    private const string Old = "00000000-0000-0000-0000-000000000064";
+
+    /// <summary>Statements that are known to read more, by a part of their text. docs/operations.md lists them.</summary>
+    private static readonly string[] _exceptions =
+    [
+        "select e.video_id from edge_copies e join videos v", // compares every edge copy with its video
+        "where c.withdrawn_at is null and v.visibility = 'private'", // these two compare every video of the chunk store
+        "where (v.state = 'DELETED' or c.withdrawn_at is not null)",
+    ];
+
+    private static readonly string[] _lists =
+    [
+        "videos",
+        "videos?status=failed",
+        "videos?status=processing",
+        "videos?status=deleted",
+        "videos?sort=created_at",
+        "videos?sort=title",
+        "videos?sort=-updated_at",
+        "videos?q=zebra",
+        "videos?q=zebra&sort=relevance",
+        "videos?tag=none",
+        $"videos?after={Old}",
+        "jobs",
+        "jobs?status=failed",
+        "jobs?status=cancelled",
+        "jobs?status=queued",
+        $"jobs?after={Old}",
+        "dlq",
+        "uploads",
+        "upload-tokens",
+        "public/videos?q=zebra",
+        "auth/me",
+    ];
+
+    [Fact]
+    public async Task No_statement_reads_more_than_a_few_rows_of_a_large_table()
+    {
+        using LogLines log = new();
+        await using var store = await servers.CreateStoreAsync(Ct);
+        await using var unwatched = NpgsqlDataSource.Create(store.ConnectionStrings["ConnectionStrings:videodb"]!);
+        await using var filling = await unwatched.OpenConnectionAsync(Ct);
+        await filling.ExecuteAsync(Explain, [], Ct);
+        await using var host = await ApiHost.StartAsync(
+            store,
+            builder => builder.Services.AddLiveStore().AddStreamStore(),
+            TestAccount.Nearby
+        );
+        var large = await TestAccount.RegisterAsync(host, Ct);
+        var small = await TestAccount.RegisterAsync(host, Ct);
+        var admin = await TestAccount.AdminAsync(host, Ct);
+        var webhook = await large.HookAsync("http://127.0.0.1:1", Ct, "job_completed", "job_progress");
+        await filling.ExecuteAsync($"set session_replication_role = replica; {Fill}", [], Ct); // without triggers, for speed
+        Watch(log, store.Get<IOptionsMonitor<LoggerFilterOptions>>(), store.Get<ILoggerFactory>());
+        Watch(log, host.Get<IOptionsMonitor<LoggerFilterOptions>>(), host.Get<ILoggerFactory>());
+
+        foreach (var account in (TestAccount[])[large, small, admin])
+        {
+            foreach (var list in _lists)
+            {
+                await account.GetAsync($"/api/v1/{list}", Ct);
+            }
+        }
+
+        await large.GetAsync($"/api/v1/webhooks/{webhook}/deliveries", Ct);
+        await large.GetAsync($"/api/v1/webhooks/{webhook}/deliveries?status=failed", Ct);
+        for (var i = 0; i < 8; i++) // Postgres can change to a generic plan after five executions
+        {
+            await LiveThroughAsync(store, large);
+        }
+
+        await store.Get<UploadStore>().StoredBytesAsync(Ct);
+        await host.Get<StreamStore>().ListAsync(new(All: false, OwnerId: admin.Id), null, 20, Ct);
+        await store.ExecuteAsync("delete from videos where id = $1", Guid.Parse(Old)); // as after a failed upload, with every cascade
+        await store.ExecuteAsync("update restorable_videos set until = now()");
+        await RunPassesAsync(store, host);
+
+        var plans = log.All.Where(line => line.Contains("\"Query Text\"", StringComparison.Ordinal)).Select(Parse).ToList();
+        foreach (var part in (string[])[.. _exceptions, "with page as", "insert into task_runs", "DELETE FROM ONLY \"public\".\"tasks\""])
+        {
+            Assert.Contains(plans, plan => plan.Statement.Contains(part, StringComparison.Ordinal));
+        }
+
+        var excessive = plans
+            .Where(plan => plan.Most.Rows > MaxRows && !_exceptions.Any(part => plan.Statement.Contains(part, StringComparison.Ordinal)))
+            .DistinctBy(plan => plan.Statement)
+            .Select(plan => $"{plan.Most.Node} read {plan.Most.Rows} rows for:\n{plan.Statement}")
+            .ToList();
+        Assert.True(excessive.Count == 0, string.Join('\n', excessive));
+    }
+
+    [Fact]
+    public async Task The_totals_equal_what_the_rows_add_up_to_before_and_after_folding()
+    {
+        await using var store = await servers.CreateStoreAsync(Ct);
+        var (removed, deleted, restorable) = (await store.ReadyAsync(), await store.ReadyAsync(), await store.ReadyAsync());
+        await store.UploadedAsync();
+        await store.ExecuteAsync("""update jobs set output = '{"files":[{"bytes":100},{"bytes":200}]}' where state = 'completed'""");
+        await store.ExecuteAsync("delete from videos where id = $1", removed);
+        await store.Get<VideoStore>().DeleteAsync(deleted, Ct);
+        await store.Get<VideoStore>().DeleteAsync(restorable, TimeSpan.FromHours(1), Ct);
+        await store.ExecuteAsync("insert into workers (id, instance, slots) values ('worker-0', gen_random_uuid(), 1)");
+        var statistics = store.Get<StatisticsReader>();
+
+        await CheckAsync();
+        await statistics.FoldTotalsAsync(Ct);
+        await CheckAsync();
+        Assert.Equal(4, await store.ScalarAsync<long>("select count(*) from totals"));
+
+        async Task CheckAsync()
+        {
+            Assert.Equal(
+                new Dictionary<JobState, long> { [JobState.Completed] = 2, [JobState.Queued] = 1 },
+                (await statistics.ReadAsync(Ct)).Jobs
+            );
+            Assert.Equal(2, Assert.Single(await statistics.ReadWorkersAsync(Ct)).ProcessedJobs);
+            Assert.Equal((2 * 10) + (2 * 300), await store.Get<UploadStore>().StoredBytesAsync(Ct));
+        }
+    }
+
+    /// <summary>Uploads, processes, shows, deletes and restores a video, and deletes it again.</summary>
+    private static async Task LiveThroughAsync(TestStore store, TestAccount owner)
+    {
+        var video = await store.UploadedAsync(owner.Id);
+        var task = await store.ClaimAsync();
+        await store.Get<TaskQueue>().RenewAsync(task, 0.5, Ct);
+        await store.FinishAsync(task);
+        await store.Get<VideoStore>().PublishedAsync(video, Ct);
+        var path = $"/api/v1/videos/{video}";
+        foreach (var each in (string[])[path, $"{path}/history", $"/api/v1/jobs/{task.JobId}", $"/api/v1/jobs?videoId={video}"])
+        {
+            await owner.GetAsync(each, Ct);
+        }
+
+        await store.Get<VideoStore>().DeleteAsync(video, TimeSpan.FromHours(1), Ct);
+        await store.Get<VideoStore>().RestoreAsync(video, Ct);
+        await store.Get<VideoStore>().DeleteAsync(video, TimeSpan.FromHours(1), Ct);
+    }
+
+    /// <summary>Runs every periodic pass of Upload.Api, and the statements of those of the workers and Live.Api.</summary>
+    private static async Task RunPassesAsync(TestStore store, ApiHost host)
+    {
+        foreach (var service in host.Get<IEnumerable<IHostedService>>().OfType<PeriodicService>())
+        {
+            await service.PassAsync(Ct);
+        }
+
+        await store.ExecuteAsync("update sweeps set due = due - interval '1 day'");
+        await store.Get<ObjectCleanup>().PassAsync(Ct);
+        await store.Get<StalledWorkRecovery>().PassAsync(Ct);
+        await store.Get<StalledWorkRecovery>().ForgetTurnsAsync(Ct);
+        await store.Get<TaskQueue>().ClaimAsync("worker-0", ClaimRoom.Any, Ct);
+        await store.Get<TaskQueue>().DepthAsync(Ct);
+        await store.Get<EdgeCopies>().ReconcileAsync(100, 10, Ct);
+        await store.Get<EdgeCopies>().ListUnwantedAsync(10, Ct);
+        await store.Get<ChunkUploads>().CountActiveAsync(Ct);
+        await store.Get<ChunkUploads>().WithdrawPrivateAsync(10, Ct);
+        await store.Get<ChunkUploads>().ListRemovableAsync(10, Ct);
+        await host.Get<LiveStreamCleanup>().PassAsync(Ct);
+        await host.Get<WorkflowStore>().DueAsync(TimeSpan.FromMinutes(1), 10, Ct);
+    }
+
+    private static (string Statement, (long Rows, string Node) Most) Parse(string notice)
+    {
+        var plan = JsonElement.Parse(notice[notice.IndexOf('{', StringComparison.Ordinal)..]);
+        return (plan.GetProperty("Query Text").GetString()!, Reads(plan.GetProperty("Plan")).DefaultIfEmpty().MaxBy(read => read.Rows));
+    }
+
+    /// <summary>The rows that each node has read from a table, with those that it discarded.</summary>
+    private static IEnumerable<(long Rows, string Node)> Reads(JsonElement node)
+    {
+        var below = node.TryGetProperty("Plans", out var plans) ? plans.EnumerateArray().SelectMany(Reads) : [];
+        var rows =
+            (Number("Actual Rows") + Number("Rows Removed by Filter") + Number("Rows Removed by Index Recheck")) * Number("Actual Loops");
+        return node.TryGetProperty("Relation Name", out var table)
+            ? below.Append(((long)rows, $"{node.GetProperty("Node Type")} on {table}"))
+            : below;
+
+        double Number(string name) => node.TryGetProperty(name, out var number) ? number.GetDouble() : 0;
+    }
+
+    /// <summary>Collects the notices that Npgsql logs. Adding a provider applies the filter rules again.</summary>
+    private static void Watch(LogLines log, IOptionsMonitor<LoggerFilterOptions> filters, ILoggerFactory loggers)
+    {
+        filters.CurrentValue.Rules.Add(new(null, "Npgsql.Connection", LogLevel.Debug, null));
+        loggers.AddProvider(log);
+    }
+}
