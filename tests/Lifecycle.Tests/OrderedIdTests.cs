@@ -12,4 +12,14 @@ public sealed class OrderedIdTests
         Assert.Equal(ids, ids.Order());
         Assert.Equal(ids.Length, ids.Distinct().Count());
     }
+
+    [Fact]
+    public void An_id_begins_with_the_time()
+    {
+        var before = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
+        var milliseconds = Convert.ToInt64($"{OrderedIds.Next():N}"[..12], 16);
+
+        // A full counter continues in the next millisecond, so ids can be slightly ahead of the clock.
+        Assert.InRange(milliseconds, before, TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() + 1000);
+    }
 }

@@ -1,6 +1,7 @@
 using Lifecycle.Contracts.Media;
 using Streaming.Api.Playlists;
 using VideoPlatform.Media;
+using static Media.Tests.TestCatalogues;
 
 namespace Media.Tests;
 
@@ -172,52 +173,6 @@ public sealed class EarlyPlaybackTests
 
     private static Task<MediaPlan> PlanAsync(string source, MediaSettings settings) =>
         new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(source, Sources.NewFolder("plan"), settings, null, Ct);
-
-    private static Catalogue Part(params Track[] tracks) =>
-        new()
-        {
-            Version = 1,
-            DurationSeconds = 60,
-            TargetSeconds = 7,
-            Video = [.. tracks.OfType<VideoRendition>()],
-            Audio = [.. tracks.OfType<AudioRendition>()],
-        };
-
-    private static VideoRendition Video(string name, int width, int segments) =>
-        new()
-        {
-            Name = name,
-            Codecs = "avc1.64001f",
-            Timescale = 90_000,
-            PeakBandwidth = 1000 * width,
-            AverageBandwidth = 500 * width,
-            Init = Stored("1/init"),
-            Segments = Segments(segments, lease: 1),
-            Width = width,
-            Height = width * 9 / 16,
-            FrameRate = 25,
-        };
-
-    private static AudioRendition Sound(int segments, int lease = 1) =>
-        new()
-        {
-            Name = "audio",
-            Codecs = "mp4a.40.2",
-            Timescale = 90_000,
-            PeakBandwidth = 130_000,
-            AverageBandwidth = 128_000,
-            Init = Stored($"{lease}/init"),
-            Segments = Segments(segments, lease),
-            Language = "und",
-            Label = "Audio 1",
-            Channels = 2,
-            IsDefault = true,
-        };
-
-    private static IReadOnlyList<Segment> Segments(int count, int lease) =>
-        [.. Enumerable.Range(0, count).Select(index => new Segment(Stored($"{lease}/{index}"), index * 540_000L, 540_000, 150, 10))];
-
-    private static StoredObject Stored(string key) => new(key, 1000, "00", "video/mp4");
 
     /// <summary>Remembers the last reported progress. <see cref="Progress{T}"/> would report it later, on another thread.</summary>
     private sealed class Done : IProgress<double>

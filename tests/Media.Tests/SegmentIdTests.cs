@@ -8,6 +8,8 @@ public sealed class SegmentIdTests
     [InlineData("v1-720p-init.mp4", 1, "720p", null)]
     [InlineData("v12-audio-1-00042.m4s", 12, "audio-1", 42)]
     [InlineData("v1-720p-123456.m4s", 1, "720p", 123456)]
+    [InlineData("v1-z-00000.m4s", 1, "z", 0)]
+    [InlineData("v1-0123456789012345678901234567890123456789-init.mp4", 1, "0123456789012345678901234567890123456789", null)]
     public void A_segment_id_reads_back_as_written(string text, int version, string track, int? index)
     {
         Assert.True(SegmentId.TryParse(text, out var id));
@@ -32,5 +34,6 @@ public sealed class SegmentIdTests
     [InlineData("v1-../x-00000.m4s")]
     [InlineData("v99999999999-720p-00000.m4s")]
     [InlineData("v1-00000.m4s")]
+    [InlineData("v1-0123456789012345678901234567890123456789a-init.mp4")]
     public void Anything_else_is_refused(string? text) => Assert.False(SegmentId.TryParse(text, out _));
 }
