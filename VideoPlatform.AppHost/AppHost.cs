@@ -6,6 +6,7 @@ using VideoPlatform.AppHost.Running;
 using VideoPlatform.AppHost.Servers;
 using VideoPlatform.AppHost.State;
 
+RunMode.ExplainRefusedStart();
 var builder = DistributedApplication.CreateBuilder(RunOptions.Parse(args));
 
 var postgres = builder

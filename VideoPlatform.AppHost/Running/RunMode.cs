@@ -65,6 +65,17 @@ internal static class RunMode
         return builder;
     }
 
+    /// <summary>Ends a run that cannot start with the reason and exit code 2, instead of a stack trace and a core dump.</summary>
+    public static void ExplainRefusedStart() =>
+        AppDomain.CurrentDomain.UnhandledException += static (_, unhandled) =>
+        {
+            if (((Exception)unhandled.ExceptionObject).GetBaseException() is DistributedApplicationException refusal)
+            {
+                Console.Error.WriteLine(refusal.Message);
+                Environment.Exit(2);
+            }
+        };
+
     /// <summary>
     /// Whether a resource runs until it is stopped. Steps end by themselves; databases and connection strings exist only in the model.
     /// </summary>

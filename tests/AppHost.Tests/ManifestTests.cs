@@ -22,6 +22,14 @@ public sealed class ManifestTests
     }
 
     [Fact]
+    public async Task A_wrong_option_is_explained_without_a_stack_trace()
+    {
+        await using ProductProcess run = new(AppHostProcess.Program, ["--state"]);
+        await run.ExitedAsync();
+        Assert.Equal((2, "--state needs a value. See --help."), (run.ExitCode, run.Output.Trim()));
+    }
+
+    [Fact]
     public async Task The_manifest_is_the_reviewed_one_and_compose_runs_what_it_says()
     {
         var folder = Directory.CreateTempSubdirectory("manifest-");

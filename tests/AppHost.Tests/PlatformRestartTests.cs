@@ -28,7 +28,7 @@ public sealed class PlatformRestartTests
             await ExecuteAsync(state, await first.HealthyAsync(), "create table kept as select 42 as answer");
 
             await using var second = new AppHostProcess(args);
-            Assert.NotEqual(0, await second.ExitAsync());
+            Assert.Equal(2, await second.ExitAsync());
             Assert.Contains($"Another platform is using {state.FullName}", second.Output, StringComparison.Ordinal);
 
             await first.SignalAsync("KILL");
