@@ -113,15 +113,17 @@ internal sealed partial class UploadCompletion(
     public async Task<bool> CompleteObjectAsync(Guid videoId, string? s3UploadId, long bytes, CancellationToken ct)
     {
         var key = ObjectKeys.Source(videoId);
-        if (await objects.SizeAsync(key, ct) is { } size)
-        {
-            return size == bytes;
-        }
-
-        return s3UploadId is not null
+        if (
+            s3UploadId is not null
             && await objects.ListPartsAsync(key, s3UploadId, ct) is { Count: > 0 } parts
             && parts.Sum(part => part.Bytes) == bytes
-            && await objects.CompleteUploadAsync(key, s3UploadId, parts, ct);
+        )
+        {
+            return await objects.CompleteUploadAsync(key, s3UploadId, parts, ct);
+        }
+
+        // After the parts, because an earlier request can turn them into the object at any moment. In the other order, neither is found.
+        return await objects.SizeAsync(key, ct) == bytes;
     }
 
     /// <returns>A text about the missing parts, or <see langword="null"/> if all parts are stored.</returns>

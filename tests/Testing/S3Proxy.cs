@@ -34,6 +34,9 @@ public sealed class S3Proxy : IAsyncDisposable
     /// <summary>Decides which requests the store refuses with 403.</summary>
     public Func<HttpRequest, bool> Refuses { get; set; } = _ => false;
 
+    /// <summary>Runs before a request is forwarded.</summary>
+    public Func<HttpRequest, Task> Before { get; set; } = _ => Task.CompletedTask;
+
     /// <summary>Whether every request fails with 503.</summary>
     public bool IsDown { get; set; }
 
@@ -74,6 +77,7 @@ public sealed class S3Proxy : IAsyncDisposable
             return;
         }
 
+        await Before(context.Request);
         GetFault? fault = null;
         if (
             HttpMethods.IsGet(context.Request.Method)
