@@ -24,19 +24,12 @@ internal enum Lane
 /// <param name="Failure">Message and stack trace, or <see langword="null"/> if the test passed.</param>
 internal sealed record TestResult(string Name, double Seconds, string? Failure);
 
-/// <summary>The tests that one process runs.</summary>
 /// <param name="BudgetSeconds">For the usual tests. Other lanes have six times as long.</param>
 /// <param name="SharesServers">Whether it uses the run's Postgres, RabbitMQ and S3, or starts platforms of its own.</param>
-internal sealed record Part(string Assembly, int BudgetSeconds, bool SharesServers = true)
-{
-    public string Name { get; init; } = Assembly;
+internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesServers = true);
 
-    /// <summary>The arguments with which xUnit selects these tests, if they are not all of the assembly.</summary>
-    public IReadOnlyList<string> Filter { get; init; } = [];
-}
-
-/// <summary>Runs one part in its own process. Writes its output to NAME.log and its results to NAME.xml.</summary>
-internal sealed class AssemblyRun(Part part, Lane lane, string results)
+/// <summary>Runs one test assembly in its own process. Writes its output to NAME.log and its results to NAME.xml.</summary>
+internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, string results)
 {
     /// <summary>A hung test must not use up the time of a CI run.</summary>
     private static readonly TimeSpan _atMost = TimeSpan.FromMinutes(40);
@@ -44,7 +37,7 @@ internal sealed class AssemblyRun(Part part, Lane lane, string results)
     /// <summary>How long an assembly has after Ctrl-C to end itself and its processes.</summary>
     private static readonly TimeSpan _endsWithin = TimeSpan.FromSeconds(40);
 
-    private readonly TimeSpan _budget = TimeSpan.FromSeconds(lane == Lane.Usual ? part.BudgetSeconds : 6 * part.BudgetSeconds);
+    private readonly TimeSpan _budget = TimeSpan.FromSeconds(lane == Lane.Usual ? assembly.BudgetSeconds : 6 * assembly.BudgetSeconds);
     private TimeSpan _took;
 
     public IReadOnlyList<TestResult> Tests { get; private set; } = [];
@@ -59,22 +52,21 @@ internal sealed class AssemblyRun(Part part, Lane lane, string results)
     public string Line =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{part.Name, -16} {Passed, 5} passed {Broken, 3} failed {_took.TotalSeconds, 6:0} s of {_budget.TotalSeconds:0}"
+            $"{assembly.Name, -16} {Passed, 5} passed {Broken, 3} failed {_took.TotalSeconds, 6:0} s of {_budget.TotalSeconds:0}"
         );
 
-    private string LogFile => Path.Combine(results, $"{part.Name}.log");
+    private string LogFile => Path.Combine(results, $"{assembly.Name}.log");
 
     public async Task RunAsync(int seed, IReadOnlyList<string> names, IEnumerable<(string, string)> environment, CancellationToken stop)
     {
-        var xml = Path.Combine(results, $"{part.Name}.xml");
+        var xml = Path.Combine(results, $"{assembly.Name}.xml");
         var full = lane is Lane.Full or Lane.Soak;
         string[] selection =
         [
-            .. part.Filter,
             .. names.SelectMany(each => (string[])["-method", $"*{each}*"]),
             .. lane switch
             {
-                Lane.Containers when part.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
+                Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
                 _ when names.Count > 0 => Without("Containers"),
                 Lane.Soak => ["-trait", "Category=Soak"],
                 Lane.Full => Without("Soak", "Containers"),
@@ -83,7 +75,7 @@ internal sealed class AssemblyRun(Part part, Lane lane, string results)
         ];
         ProcessStartInfo start = new(
             "dotnet",
-            ["exec", Repository.ProgramOf(part.Assembly), "-noColor", "-noLogo", "-preEnumerateTheories", "-xml", xml, .. selection]
+            ["exec", Repository.ProgramOf(assembly.Name), "-noColor", "-noLogo", "-preEnumerateTheories", "-xml", xml, .. selection]
         )
         {
             RedirectStandardOutput = true,
@@ -94,9 +86,7 @@ internal sealed class AssemblyRun(Part part, Lane lane, string results)
             start.Environment[variable] = value;
         }
 
-        // Two parts of one assembly would write files of the same names.
-        start.Environment[Repository.ResultsVariable] =
-            part.Name == part.Assembly ? results : Directory.CreateDirectory(Path.Combine(results, part.Name)).FullName;
+        start.Environment[Repository.ResultsVariable] = results;
         start.Environment[RunOrder.SeedVariable] = $"{seed}";
         start.Environment[Amount.FullVariable] = full ? "1" : "0";
         // Avoids optimizations that only pay off after minutes. Child processes inherit it.
@@ -154,7 +144,7 @@ internal sealed class AssemblyRun(Part part, Lane lane, string results)
             .. document
                 .Descendants("error")
                 .Select(error => new TestResult(
-                    $"{part.Name}: {error.Attribute("type")?.Value} {error.Attribute("name")?.Value}",
+                    $"{assembly.Name}: {error.Attribute("type")?.Value} {error.Attribute("name")?.Value}",
                     0,
                     FailureOf(error)
                 )),
@@ -162,7 +152,7 @@ internal sealed class AssemblyRun(Part part, Lane lane, string results)
         if (Broken == 0 && (document.Root is null || exitCode != 0 || (Passed == 0 && !chosen)))
         {
             var end = string.Join('\n', File.ReadLines(LogFile).TakeLast(40));
-            Tests = [.. Tests, new($"{part.Name}: exit code {exitCode} after {Passed} tests", 0, end)];
+            Tests = [.. Tests, new($"{assembly.Name}: exit code {exitCode} after {Passed} tests", 0, end)];
         }
     }
 

@@ -9,7 +9,7 @@ const string Help = """
     ./test [--full | --soak | --containers] [--seed N] [--coverage] [NAME ...]
 
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock
-      --full     runs the long tests too, in under an hour
+      --full     runs the long tests too, more than an hour
       --soak     runs only what takes longest: random sources and targets, half a day of broadcast, an upgrade; about an hour
       --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about 20 minutes
       --seed N   runs the classes in the order of an earlier run, which printed its seed at the start
@@ -68,28 +68,14 @@ void Stop(PosixSignalContext signal)
 using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
 using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 
-// Three parts run at a time, which keeps two cores busy. Those that mostly wait come first. The media engine, which can use all cores
-// until its last test, comes late. Budgets are seconds on two cores, about twice the usual duration.
-const int PartsAtATime = 3;
-const string BrowserTests = "EndToEnd.Tests.Browser";
-Part endToEnd = new("EndToEnd.Tests", 1200, SharesServers: false);
-Part[] parts =
+// Three assemblies at a time keep two cores busy. Many long tests broadcast or play in real time, and fail beside two other assemblies.
+var atATime = lane == Lane.Usual && names.Count == 0 ? 3 : 2;
+
+// Those that mostly wait come first. The media engine, which can use all cores until its last test, comes late. Budgets are seconds on
+// two cores, at least twice the usual duration.
+TestAssembly[] assemblies =
 [
-    // The tests of a platform run one after the other. With the long ones that would take over an hour, so browsers get a second platform.
-    .. lane == Lane.Full && names.Count == 0
-        ?
-        [
-            endToEnd with
-            {
-                Filter = ["-nonamespace", BrowserTests],
-            },
-            endToEnd with
-            {
-                Name = "Browser",
-                Filter = ["-namespace", BrowserTests],
-            },
-        ]
-        : (Part[])[endToEnd],
+    new("EndToEnd.Tests", 1200, SharesServers: false),
     new("Worker.Tests", 500),
     new("Lifecycle.Tests", 700),
     new("AppHost.Tests", 400, SharesServers: false),
@@ -100,28 +86,30 @@ Part[] parts =
     new("Backup.Tests", 300),
     new("Web.Tests", 100),
 ];
-ConcurrentQueue<Part> waiting = new(parts.Where(part => lane != Lane.Containers || part.Name is "AppHost.Tests" or "Lifecycle.Tests"));
+ConcurrentQueue<TestAssembly> waiting = new(
+    assemblies.Where(assembly => lane != Lane.Containers || assembly.Name is "AppHost.Tests" or "Lifecycle.Tests")
+);
 ConcurrentQueue<AssemblyRun> runs = [];
 await using (Servers servers = new() { AsContainers = lane == Lane.Containers })
 {
     var started = servers.InitializeAsync().AsTask();
     async Task RunWaitingAsync()
     {
-        while (!stop.IsCancellationRequested && waiting.TryDequeue(out var part))
+        while (!stop.IsCancellationRequested && waiting.TryDequeue(out var assembly))
         {
-            if (part.SharesServers)
+            if (assembly.SharesServers)
             {
                 await started;
             }
 
-            AssemblyRun run = new(part, lane, results);
-            await run.RunAsync(seed, names, part.SharesServers ? servers.Variables : [], stop.Token);
+            AssemblyRun run = new(assembly, lane, results);
+            await run.RunAsync(seed, names, assembly.SharesServers ? servers.Variables : [], stop.Token);
             runs.Enqueue(run);
             Console.WriteLine(run.Line);
         }
     }
 
-    await Task.WhenAll([started, .. Enumerable.Range(0, PartsAtATime).Select(_ => RunWaitingAsync())]);
+    await Task.WhenAll([started, .. Enumerable.Range(0, atATime).Select(_ => RunWaitingAsync())]);
 }
 
 Console.WriteLine("\nThe slowest tests, seconds:");
