@@ -42,6 +42,7 @@ internal sealed class RestoredDatabase : IAsyncDisposable
         }
 
         await PostgresPrograms.RestoreAsync(At(currentConnection, database._name), dump, ct);
+        await dump.CopyToAsync(Stream.Null, ct); // its checksum is compared at its end, which pg_restore need not have reached
         try
         {
             await kind.MigrateAsync(database.Source, NullLoggerFactory.Instance, ct);

@@ -72,10 +72,7 @@ public sealed class BackupTests(Servers servers)
             )
             {
                 Assert.Equal(1, exitCode);
-                Assert.True(
-                    output.Contains(name, StringComparison.Ordinal) || output.Contains("pg_restore", StringComparison.Ordinal),
-                    output
-                );
+                Assert.Contains(name, output, StringComparison.Ordinal);
             }
 
             Assert.Equal(0, await target.Store.ScalarAsync<long>("select count(*) from videos"));
@@ -97,7 +94,8 @@ public sealed class BackupTests(Servers servers)
     private static void Flip(string path)
     {
         var bytes = File.ReadAllBytes(path);
-        bytes[bytes.Length / 2] ^= 1;
+        // A dump is changed in the time in its header, which pg_restore ignores. Only the checksum can notice that.
+        bytes[path.EndsWith(".dump", StringComparison.Ordinal) ? 22 : bytes.Length / 2] ^= 1;
         File.WriteAllBytes(path, bytes);
     }
 }

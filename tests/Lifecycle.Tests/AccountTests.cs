@@ -214,6 +214,7 @@ public sealed class AccountTests(SharedStore shared) : IClassFixture<SharedStore
     [InlineData("iloveyou")]
     [InlineData("aaaaaaaaaaaaaaaa")]
     [InlineData("{email}")]
+    [InlineData("{email}123")]
     [InlineData("{name}")]
     public async Task A_password_that_is_tried_first_is_refused(string password)
     {

@@ -397,6 +397,17 @@ public sealed class TusTests(SharedStore shared) : TwoReplicaTests(shared, ("Upl
         }
     }
 
+    [Theory]
+    [InlineData(1, 2, 400)]
+    [InlineData(200, 1, 404)]
+    [InlineData(201, 1, 400)]
+    public async Task A_final_upload_names_each_piece_once_and_at_most_200(int pieces, int times, int status)
+    {
+        List<string> paths = [.. Enumerable.Range(0, pieces).Select(_ => $"/files/{Guid.NewGuid()}")];
+        using var refused = await FinalAsync(Client, Enumerable.Repeat(paths, times).SelectMany(path => path));
+        await refused.ProblemAsync(status, status == 400 ? "malformed-header" : "unknown-upload");
+    }
+
     private static string Checksum(string algorithm, byte[] bytes) =>
         $"{algorithm} "
         + $"{Convert.ToBase64String(CryptographicOperations.HashData(new HashAlgorithmName(algorithm.ToUpperInvariant()), bytes))}";

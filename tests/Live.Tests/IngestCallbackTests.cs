@@ -55,9 +55,9 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
     public async Task Who_has_the_wrong_key_or_no_session_does_not_wait()
     {
         var id = await AwaitedAsync();
-        Assert.Equal(403, await AskAsync("publish", id, PlayKey(id)));
+        Assert.Equal(403, await AskAsync("publish", id, PlayKey(id)).WaitAsync(Timely.Within(3), Ct));
         var unknown = Requests.NewId();
-        Assert.Equal(403, await AskAsync("publish", unknown, Keys.KeyOf(unknown)));
+        Assert.Equal(403, await AskAsync("publish", unknown, Keys.KeyOf(unknown)).WaitAsync(Timely.Within(3), Ct));
     }
 
     [Theory]

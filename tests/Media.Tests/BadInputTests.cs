@@ -123,6 +123,10 @@ public sealed class BadInputTests
                 prober.Check(await prober.ProbeAsync(path, null, CancellationToken.None))
             );
             Assert.NotEqual(FailureCategory.Timeout, failure.Failure.Category);
+            if (playlist.StartsWith("ffconcat", StringComparison.Ordinal)) // the sandbox alone would make it fail too
+            {
+                Assert.Contains("Format not on whitelist", failure.Failure.StderrTail, StringComparison.Ordinal);
+            }
         });
 
     /// <summary>References lead to a listener, which must see no connection, and to a named pipe, on which a reader would hang.</summary>

@@ -71,7 +71,7 @@ public sealed class ProcessTests
         var command = new FfmpegSandbox(true, ["--net"], true, true).Wrap(["ffmpeg", "-i", "x"], 1 << 30, 10, 20, dropUser: true);
         Assert.Equal(["ffmpeg", "-i", "x"], command.TakeLast(3));
         var setpriv = command.ToList().IndexOf("setpriv");
-        Assert.True(setpriv > command.ToList().IndexOf("unshare"));
+        Assert.InRange(command.ToList().IndexOf("unshare"), 0, setpriv - 1);
         Assert.Contains("--pdeathsig", command.Skip(setpriv));
         Assert.Contains("--reuid", command.Skip(setpriv));
     }

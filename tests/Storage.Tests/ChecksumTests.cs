@@ -21,5 +21,6 @@ public sealed class ChecksumTests
     [InlineData("")]
     [InlineData("sha256:")]
     [InlineData("md5:0123")]
+    [InlineData("0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdeg")]
     public void What_is_no_checksum_is_refused(string? text) => Assert.False(Checksum.TryParse(text, out _));
 }

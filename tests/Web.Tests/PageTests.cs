@@ -108,7 +108,7 @@ public sealed partial class PageTests(Site site) : IClassFixture<Site>
         Assert.Equal("video", XElement.Parse(await site.Http.GetStringAsync($"/oembed?url={page}&format=xml", Ct)).Element("type")!.Value);
         Assert.Equal(
             HttpStatusCode.NotFound,
-            (await site.Http.GetAsync("/oembed?url=https%3A%2F%2Fexample.com%2Fwatch%2F1", Ct)).StatusCode
+            (await site.Http.GetAsync($"/oembed?url=https%3A%2F%2Fexample.com%2Fwatch%2F{Fixtures.Id}", Ct)).StatusCode
         );
     }
 

@@ -31,8 +31,8 @@ internal static class TusHeaders
     public const string Extensions = "creation,creation-with-upload,expiration,checksum,termination,concatenation";
     public const string OffsetOctetStream = "application/offset+octet-stream";
 
-    /// <summary>Maximum pieces of one final upload, far more than clients send in parallel.</summary>
-    public const int MaxPieces = 1000;
+    /// <summary>Maximum pieces of one final upload. Their addresses must fit into the 16 KiB that the gateway allows a header.</summary>
+    public const int MaxPieces = 200;
 
     private static readonly Dictionary<string, (HashAlgorithmName Name, int Bytes)> _algorithms = new()
     {

@@ -131,6 +131,8 @@ public sealed class CodedChunkReaderTests : IAsyncLifetime
         ];
 
         await Assert.ThrowsAsync<ChunkUnavailableException>(() => Reader().ReadAsync(place with { Fragments = fragments }, default));
+        FragmentPlace[] twice = [place.Fragments[0], place.Fragments[1], place.Fragments[1]];
+        await Assert.ThrowsAsync<ChunkUnavailableException>(() => Reader().ReadAsync(place with { Fragments = twice }, default));
     }
 
     private ChunkReader Reader() => new(_http, _time);

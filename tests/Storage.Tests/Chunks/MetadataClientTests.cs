@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using Storage.Protocol;
 using Storage.Protocol.Chunks;
 
 namespace Storage.Tests.Chunks;
@@ -72,12 +73,6 @@ public sealed class MetadataClientTests : IDisposable
     [InlineData("null")]
     [InlineData("<html>")]
     [InlineData("""{"video_id":"x"}""")]
-    [InlineData(
-        """{"video_id":"550e8400-e29b-41d4-a716-446655440000","duration_sec":1,"chunks":[{"chunk_id":"c","size_bytes":99999999,"checksum":"0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"}]}"""
-    )]
-    [InlineData(
-        """{"video_id":"550e8400-e29b-41d4-a716-446655440000","duration_sec":1,"chunks":[{"chunk_id":"c","size_bytes":1,"checksum":"abc"}]}"""
-    )]
     [InlineData("""{"video_id":"550e8400-e29b-41d4-a716-446655440000","duration_sec":1,"chunks":[{"size_bytes":1}]}""")]
     [InlineData("""{"video_id":"550e8400-e29b-41d4-a716-446655440000","duration_sec":1,"chunks":[null]}""")]
     public async Task An_answer_that_is_no_manifest_is_a_failed_request(string body)
@@ -87,12 +82,34 @@ public sealed class MetadataClientTests : IDisposable
         await Assert.ThrowsAsync<HttpRequestException>(() => _client.ManifestAsync(_video, default));
     }
 
+    [Theory]
+    [InlineData(ChunkLimits.MaxBytes, Sum, null)]
+    [InlineData(ChunkLimits.MaxBytes + 1, Sum, "bytes")]
+    [InlineData(0, Sum, "has 0 bytes")]
+    [InlineData(1, "abc", "has no SHA-256")]
+    public async Task A_manifest_with_a_chunk_that_could_not_be_read_is_refused_for_that_reason(int bytes, string checksum, string? reason)
+    {
+        _answering.With(
+            200,
+            $$"""
+            {"video_id":"{{_video}}","title":"","duration_sec":1,"status":"active","chunks":[
+              {"chunk_id":"c","sequence_num":0,"size_bytes":{{bytes}},"checksum":"{{checksum}}","redundancy_mode":"replication",
+                "replicas":null,"fragments":null}]}
+            """
+        );
+
+        var refusal = await Record.ExceptionAsync(() => _client.ManifestAsync(_video, default));
+
+        Assert.Equal(reason is null, refusal is null);
+        Assert.Contains(reason ?? "", refusal?.Message ?? "", StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task An_answer_without_end_is_not_read()
     {
-        _answering.With(200, new string(' ', 33 << 20));
+        _answering.With(200, $"[{new string(' ', 33 << 20)}]"); // valid, so that only its size can be the reason
 
-        await Assert.ThrowsAsync<HttpRequestException>(() => _client.ManifestAsync(_video, default));
+        await Assert.ThrowsAsync<HttpRequestException>(() => _client.HealthyNodesAsync(default));
     }
 
     [Fact]

@@ -17,8 +17,8 @@ public sealed class RecentDurationsTests
     [Fact]
     public void The_hedge_comes_where_one_read_of_twenty_is_slower()
     {
-        Add(90, 30);
         Add(10, 90);
+        Add(90, 30);
 
         Assert.Equal(TimeSpan.FromMilliseconds(90), _recent.HedgeAfter());
     }

@@ -209,6 +209,8 @@ public sealed class DashboardTests
         using var answer = await platform.Http.PostAsync("/api/control", content);
         Assert.Equal(HttpStatusCode.UnsupportedMediaType, answer.StatusCode);
         using HttpRequestMessage preflight = new(HttpMethod.Options, "/api/control");
+        preflight.Headers.Add("Origin", "https://stranger.example");
+        preflight.Headers.Add("Access-Control-Request-Method", "POST");
         using var refused = await platform.Http.SendAsync(preflight);
         Assert.False(refused.Headers.Contains("Access-Control-Allow-Origin"));
     }

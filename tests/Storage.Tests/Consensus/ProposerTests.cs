@@ -8,7 +8,9 @@ namespace Storage.Tests.Consensus;
 public sealed class ProposerTests
 {
     private readonly Peer[] _peers = [new(), new(), new()];
-    private readonly Proposer _proposer = new(TimeProvider.System, new Random(1), TimeSpan.FromSeconds(10));
+
+    /// <summary>Without a timeout, so that waiting for an acceptor that hangs is noticed.</summary>
+    private readonly Proposer _proposer = new(TimeProvider.System, new Random(1), Timeout.InfiniteTimeSpan);
 
     [Fact]
     public async Task The_first_proposer_needs_one_round()
@@ -76,7 +78,7 @@ public sealed class ProposerTests
     [Fact]
     public async Task Without_a_majority_nothing_is_known()
     {
-        (_peers[0].IsDown, _peers[2].IsDown) = (true, true);
+        (_peers[0].IsDown, _peers[1].Hangs, _peers[2].IsDown) = (true, true, true); // the answer of the one that hangs cannot matter
 
         var proposal = await ProposeAsync("a", isFirst: true);
 
@@ -88,6 +90,7 @@ public sealed class ProposerTests
     {
         _peers[1].Hangs = true;
         Assert.Equal("a", (await ProposeAsync("a", isFirst: true)).Value);
+        Assert.True(_peers[1].LastToken.IsCancellationRequested);
 
         _peers[1].Hangs = false;
         _peers[1].IsBroken = true;
@@ -136,7 +139,8 @@ public sealed class ProposerTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => proposing);
     }
 
-    private Task<Proposal> ProposeAsync(string value, bool isFirst) => _proposer.ProposeAsync("c", value, _peers, isFirst, default);
+    private Task<Proposal> ProposeAsync(string value, bool isFirst) =>
+        _proposer.ProposeAsync("c", value, _peers, isFirst, default).WaitAsync(TimeSpan.FromMinutes(1), Ct);
 
     private sealed class Peer : IAcceptorPeer
     {
@@ -150,6 +154,8 @@ public sealed class ProposerTests
 
         public bool IsBroken { get; set; }
 
+        public CancellationToken LastToken { get; private set; }
+
         public async Task<AcceptorAnswer> PrepareAsync(string chunkId, long ballot, CancellationToken ct)
         {
             await ArriveAsync($"prepare {ballot}");
@@ -158,6 +164,7 @@ public sealed class ProposerTests
 
         public async Task<AcceptorAnswer> AcceptAsync(string chunkId, long ballot, string value, CancellationToken ct)
         {
+            LastToken = ct;
             await ArriveAsync($"accept {ballot} {value}");
             return await Acceptor.AcceptAsync(chunkId, ballot, value, ct);
         }

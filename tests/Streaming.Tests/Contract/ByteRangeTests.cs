@@ -96,5 +96,5 @@ public sealed class ByteRangeTests
 
     [Fact]
     public void A_header_without_end_is_refused() =>
-        Assert.Equal(RangeKind.Unsatisfiable, ByteRange.Parse("bytes=" + new string('1', 5000) + "-", 1000).Kind);
+        Assert.Equal(RangeKind.Unsatisfiable, ByteRange.Parse("bytes=0-" + new string('1', 5000), 1000).Kind);
 }
