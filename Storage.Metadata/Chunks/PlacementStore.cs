@@ -66,7 +66,7 @@ internal sealed class PlacementStore(NpgsqlDataSource database)
     /// <param name="nodes">Ordered by fragment index if the chunk is erasure-coded.</param>
     /// <param name="fragments"><see langword="null"/> for a replicated chunk.</param>
     /// <param name="removedAfter">How long the old copies stay.</param>
-    /// <returns><see langword="false"/> if the chunk has been moved or deleted meanwhile.</returns>
+    /// <returns><see langword="false"/> if the chunk has been moved or deleted meanwhile, or a new copy may have been removed.</returns>
     public Task<bool> MoveAsync(
         ChunkPlacement placement,
         string mode,
@@ -79,9 +79,26 @@ internal sealed class PlacementStore(NpgsqlDataSource database)
         var next = placement with { Mode = mode, Nodes = nodes, Fragments = fragments };
         var kept = next.Objects.Select(placed => (placed.ObjectId, placed.NodeId)).ToHashSet();
         var left = placement.Objects.Where(placed => placed.NodeId != "" && !kept.Contains((placed.ObjectId, placed.NodeId))).ToList();
+        var added = kept.Except(placement.Objects.Select(placed => (placed.ObjectId, placed.NodeId))).ToList();
         return database.InTransactionAsync(
             async connection =>
             {
+                // A new copy is safe only until its removal is due, and this process can have been suspended for longer.
+                var safe = await connection.ScalarAsync<long>(
+                    """
+                    select count(*) from (
+                        select from removals r join unnest($1, $2) as o (object_id, node_id)
+                            on r.object_id = o.object_id and r.node_id = o.node_id
+                        where r.due > clock_timestamp() and r.attempts = 0 for update of r) locked
+                    """,
+                    [added.Select(copy => copy.ObjectId).ToArray(), added.Select(copy => copy.NodeId).ToArray()],
+                    ct
+                );
+                if (safe < added.Count)
+                {
+                    return false;
+                }
+
                 await using var command = connection.Command(
                     """
                     update chunk_placements

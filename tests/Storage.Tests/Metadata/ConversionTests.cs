@@ -48,6 +48,28 @@ public sealed class ConversionTests(Servers servers)
     }
 
     [Fact]
+    public async Task A_conversion_that_outlasts_the_protection_of_its_fragments_keeps_the_replicas()
+    {
+        await using var host = await StartAsync();
+        var nodes = await host.AddNodesAsync(5);
+        var video = await host.CreateVideoAsync();
+        await host.StoreAsync(video, _bytes, nodes[..3]);
+        // As if the service were suspended for ten minutes after each fragment.
+        await host.ExecuteAsync("create function expire() returns trigger language plpgsql as 'begin new.due = now(); return new; end'");
+        await host.ExecuteAsync("create trigger expire before insert or update on removals for each row execute function expire()");
+
+        await host.SendAsync(HttpMethod.Patch, $"/video/{video}/status", new { status = "active" });
+
+        await Poll.UntilAsync(
+            () => host.QueryAsync("select version > 1 or repair_after > now() from chunk_placements", row => row.GetBoolean(0)),
+            hasEnded => hasEnded[0],
+            _within,
+            "the end of the conversion"
+        );
+        Assert.Equal(1, await VersionAsync(host));
+    }
+
+    [Fact]
     public async Task Only_active_videos_that_have_settled_are_converted_and_only_where_there_are_nodes_enough()
     {
         await using var host = await StartAsync(("Metadata:SettlingSeconds", "3600"));
