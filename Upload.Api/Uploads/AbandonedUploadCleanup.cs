@@ -53,7 +53,7 @@ internal sealed partial class AbandonedUploadCleanup(
 
         if (upload.State == VideoState.Aborting || await uploads.AbandonAsync(upload.VideoId, upload.Token, ct) == TransitionOutcome.Moved)
         {
-            await removal.RemoveAsync(upload.VideoId, ct);
+            await removal.RemoveAsync(upload.VideoId, upload.Token, ct);
         }
     }
 

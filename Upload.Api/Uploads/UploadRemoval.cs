@@ -17,7 +17,7 @@ internal sealed partial class UploadRemoval(UploadStore uploads, ObjectStore obj
             isAborted = await uploads.AbandonAsync(videoId, token, within.Token) == TransitionOutcome.Moved;
             if (isAborted)
             {
-                await RemoveAsync(videoId, within.Token);
+                await RemoveAsync(videoId, token, within.Token);
             }
         }
         catch (Exception exception) when (exception is OperationCanceledException || Outages.IsOutage(exception))
@@ -29,10 +29,16 @@ internal sealed partial class UploadRemoval(UploadStore uploads, ObjectStore obj
     }
 
     /// <summary>Deletes the objects of an ABORTING upload, and then its row.</summary>
-    public async Task RemoveAsync(Guid videoId, CancellationToken ct)
+    public async Task RemoveAsync(Guid videoId, long token, CancellationToken ct)
     {
+        var keys = await objects.ListAsync(ObjectKeys.Video(videoId), ct).Select(entry => entry.Key).ToListAsync(ct);
+        if (!await uploads.RenewAsync(videoId, token, ct))
+        {
+            return; // another process has taken over, and a client may already have used the id for a new upload
+        }
+
         await objects.AbortUploadsAsync(ObjectKeys.Source(videoId), ct);
-        await objects.DeleteAsync(await objects.ListAsync(ObjectKeys.Video(videoId), ct).Select(entry => entry.Key).ToListAsync(ct), ct);
+        await objects.DeleteAsync(keys, ct);
         await uploads.DeleteRowAsync(videoId, ct);
     }
 

@@ -5,6 +5,7 @@ using System.Text.Json;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Videos;
+using VideoPlatform.Data;
 
 namespace Lifecycle.Tests;
 
@@ -179,6 +180,33 @@ public sealed class MultipartUploadTests(SharedStore shared, Servers servers) : 
         using var answer = await client.CompleteAsync(id);
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         await store.SourceIsAsync(video, file);
+    }
+
+    [Fact]
+    public async Task A_removal_that_has_lost_its_lease_removes_nothing()
+    {
+        await using var store = await servers.CreateStoreAsync(Ct);
+        await using var proxy = await S3Proxy.OpenAsync(store.Storage);
+        await using var host = await ApiHost.StartAsync(store, store.StorageAt(proxy.Address.Port));
+        using var client = await host.AccountAsync(Ct);
+        var file = SessionClient.Random(1000);
+        var id = await client.OpenAsync(file.Length);
+        await client.PartAsync(id, 1, file);
+        // While the removal waits for the store, the row becomes that of a new upload with the same id.
+        proxy.Before = _ =>
+            store.Database.Source.ExecuteAsync(
+                """
+                update videos set state = 'UPLOADING', upload_token = nextval('lease_tokens'), upload_lease = now() + interval '1 hour'
+                where state = 'ABORTING'
+                """,
+                [],
+                default
+            );
+
+        (await client.AbortAsync(id)).Dispose();
+
+        using var answer = await client.CompleteAsync(id);
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
     }
 
     [Theory]

@@ -78,7 +78,11 @@ internal sealed class TusAppending(UploadSessions sessions, TusLocks locks, TusS
         context.Response.Headers.Location = $"/files/{session.Id}";
         using var place = limit.TryEnter(uploader.Client);
         await using var held = place is null ? null : await locks.AcquireAsync(session.Id, ct);
-        var written = held is null ? new(0, null) : await AppendAsync(context, session, held, checksum);
+        // A retry of this request can have found the upload and sent more while this one waited.
+        var now = held is null ? null : await sessions.FindAsync(session.Id, ct);
+        var written = now is { IsOpen: true, Received: 0 }
+            ? await AppendAsync(context, now, held, checksum)
+            : new(now?.Received ?? 0, null);
         return Answer(
             context.Response,
             session,
