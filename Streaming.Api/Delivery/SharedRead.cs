@@ -53,7 +53,6 @@ public sealed class SharedRead<T>(TimeProvider time)
 
     private async Task<T> ReadInTimeAsync(Func<CancellationToken, Task<T>> read, Func<Exception, T> failed)
     {
-        using CancellationTokenSource within = new(_within, time);
         try
         {
             // A read that was given up can still be running. It must not change its owner's state together with a new one.
@@ -62,10 +61,10 @@ public sealed class SharedRead<T>(TimeProvider time)
                 throw new TimeoutException("The database has not answered an earlier read yet.");
             }
 
-            var reading = read(within.Token);
+            var reading = ReadAsync(read);
             _last = reading;
             // Cancelling is not enough: Npgsql then waits for the server to confirm it, which a silent one never does.
-            return await reading.WaitAsync(_within, time, CancellationToken.None);
+            return await reading.WaitAsync(_within, time);
         }
         catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException or TimeoutException)
         {
@@ -75,6 +74,13 @@ public sealed class SharedRead<T>(TimeProvider time)
         {
             Volatile.Write(ref _triedAt, time.GetTimestamp());
         }
+    }
+
+    /// <summary>Owns the token until the read has ended, so that a read that was given up is still cancelled.</summary>
+    private async Task<T> ReadAsync(Func<CancellationToken, Task<T>> read)
+    {
+        using CancellationTokenSource within = new(_within, time);
+        return await read(within.Token);
     }
 
     /// <summary>Returns the callers for which a read begins now. Later ones wait for the next.</summary>
