@@ -71,18 +71,17 @@ using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop)
 // Three assemblies at a time keep two cores busy. Many long tests broadcast or play in real time, and fail beside two other assemblies.
 var atATime = lane == Lane.Usual && names.Count == 0 ? 3 : 2;
 
-// Those that mostly wait come first. The media engine, which can use all cores until its last test, comes late. Budgets are seconds on
-// two cores, at least twice the usual duration.
+// The longest come first, so that all end together. Budgets are seconds on two cores, at least twice the usual duration.
 TestAssembly[] assemblies =
 [
     new("EndToEnd.Tests", 1200, SharesServers: false),
-    new("Worker.Tests", 500),
+    new("Worker.Tests", 600),
     new("Lifecycle.Tests", 700),
-    new("AppHost.Tests", 400, SharesServers: false),
     new("Storage.Tests", 450),
-    new("Live.Tests", 300),
-    new("Streaming.Tests", 300),
     new("Media.Tests", 600),
+    new("Streaming.Tests", 300),
+    new("Live.Tests", 300),
+    new("AppHost.Tests", 400, SharesServers: false),
     new("Backup.Tests", 300),
     new("Web.Tests", 100),
 ];
