@@ -6,10 +6,6 @@ namespace EndToEnd.Tests;
 /// <summary>Installs real JavaScript clients from the committed lock files.</summary>
 internal static class NodePackages
 {
-    /// <summary>Runs under a lock and keeps what is installed, because another test process can be using the same folder.</summary>
-    private const string Install =
-        "find node_modules/.package-lock.json -newer package-lock.json | grep -q . || npm ci --no-audit --no-fund";
-
     private static readonly ConcurrentDictionary<string, Lazy<Task>> _installed = new(StringComparer.Ordinal);
 
     /// <summary>Installs the packages of each folder once.</summary>
@@ -21,7 +17,7 @@ internal static class NodePackages
         for (var attempt = 1; ; attempt++) // one retry, in case the package registry was slow
         {
             using var npm = Process.Start(
-                new ProcessStartInfo("flock", ["package-lock.json", "--command", Install])
+                new ProcessStartInfo("npm", ["ci", "--no-audit", "--no-fund"])
                 {
                     WorkingDirectory = folder,
                     RedirectStandardOutput = true,

@@ -10,7 +10,7 @@ const string Help = """
 
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock
       --full     runs the long tests too, more than an hour
-      --soak     runs only what takes longest: random sources and targets, half a day of broadcast, an upgrade; about an hour
+      --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade; about an hour
       --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about 20 minutes
       --seed N   runs the classes in the order of an earlier run, which printed its seed at the start
       --coverage measures which lines and branches of each project the tests execute: coverage.md
