@@ -5,7 +5,6 @@ using System.Text.Json;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Videos;
-using VideoPlatform.Data;
 
 namespace Lifecycle.Tests;
 
@@ -156,57 +155,6 @@ public sealed class MultipartUploadTests(SharedStore shared, Servers servers) : 
         using var answer = await Client.PutAsync(id, number, SessionClient.Random(1));
         var problem = await answer.ProblemAsync(400, "invalid-field");
         Assert.Equal("The part number must be between 1 and 2.", problem.GetProperty("detail").GetString());
-    }
-
-    /// <summary>The store can still be working on the request of a replica that has died, or whose lease has expired.</summary>
-    [Fact]
-    public async Task An_object_that_is_completed_while_recovery_looks_for_it_is_kept()
-    {
-        await using var store = await servers.CreateStoreAsync(Ct);
-        await using var proxy = await S3Proxy.OpenAsync(store.Storage);
-        await using var host = await ApiHost.StartAsync(store, store.StorageAt(proxy.Address.Port));
-        using var client = await host.AccountAsync(Ct);
-        var file = SessionClient.Random(1000);
-        var id = await client.OpenAsync(file.Length);
-        await client.PartAsync(id, 1, file);
-        var (video, upload) = (await store.QueryAsync("select id, s3_upload_id from videos", row => (row.GetGuid(0), row.GetString(1))))[0];
-        var (objects, key) = (store.Get<ObjectStore>(), ObjectKeys.Source(video));
-        var parts = await objects.ListPartsAsync(key, upload, Ct);
-        proxy.Before = request =>
-            request.Query.ContainsKey("uploadId") ? objects.CompleteUploadAsync(key, upload, parts!, default) : Task.CompletedTask;
-
-        await store.ExecuteAsync("update videos set state = 'COMPLETING', source_bytes = $1, upload_lease = now()", file.Length);
-
-        using var answer = await client.CompleteAsync(id);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        await store.SourceIsAsync(video, file);
-    }
-
-    [Fact]
-    public async Task A_removal_that_has_lost_its_lease_removes_nothing()
-    {
-        await using var store = await servers.CreateStoreAsync(Ct);
-        await using var proxy = await S3Proxy.OpenAsync(store.Storage);
-        await using var host = await ApiHost.StartAsync(store, store.StorageAt(proxy.Address.Port));
-        using var client = await host.AccountAsync(Ct);
-        var file = SessionClient.Random(1000);
-        var id = await client.OpenAsync(file.Length);
-        await client.PartAsync(id, 1, file);
-        // While the removal waits for the store, the row becomes that of a new upload with the same id.
-        proxy.Before = _ =>
-            store.Database.Source.ExecuteAsync(
-                """
-                update videos set state = 'UPLOADING', upload_token = nextval('lease_tokens'), upload_lease = now() + interval '1 hour'
-                where state = 'ABORTING'
-                """,
-                [],
-                default
-            );
-
-        (await client.AbortAsync(id)).Dispose();
-
-        using var answer = await client.CompleteAsync(id);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
     }
 
     [Theory]

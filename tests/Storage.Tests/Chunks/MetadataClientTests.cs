@@ -100,7 +100,7 @@ public sealed class MetadataClientTests : IDisposable
 
         var refusal = await Record.ExceptionAsync(() => _client.ManifestAsync(_video, default));
 
-        Assert.Equal(reason is null, refusal is null);
+        Assert.Equal(reason is null ? null : typeof(HttpRequestException), refusal?.GetType());
         Assert.Contains(reason ?? "", refusal?.Message ?? "", StringComparison.Ordinal);
     }
 

@@ -1,0 +1,74 @@
+using System.Net;
+using Lifecycle.Contracts.Storage;
+using Lifecycle.Store.Objects;
+using VideoPlatform.Data;
+
+namespace Lifecycle.Tests;
+
+/// <summary>An upload with all its parts, which another process changes while this one waits for the object store.</summary>
+public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
+{
+    private readonly byte[] _file = SessionClient.Random(1000);
+    private TestStore _store = null!;
+    private S3Proxy _proxy = null!;
+    private ApiHost _host = null!;
+    private SessionClient _client = null!;
+    private Guid _id;
+
+    public async ValueTask InitializeAsync()
+    {
+        _store = await servers.CreateStoreAsync(Ct);
+        _proxy = await S3Proxy.OpenAsync(_store.Storage);
+        _host = await ApiHost.StartAsync(_store, _store.StorageAt(_proxy.Address.Port));
+        _client = await _host.AccountAsync(Ct);
+        _id = await _client.OpenAsync(_file.Length);
+        await _client.PartAsync(_id, 1, _file);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _client.Dispose();
+        await _host.DisposeAsync();
+        await _proxy.DisposeAsync();
+        await _store.DisposeAsync();
+    }
+
+    /// <summary>The store can still be working on the request of a replica that has died, or whose lease has expired.</summary>
+    [Fact]
+    public async Task An_object_that_is_completed_while_recovery_looks_for_it_is_kept()
+    {
+        var (video, upload) = (await _store.QueryAsync("select id, s3_upload_id from videos", row => (row.GetGuid(0), row.GetString(1))))[
+            0
+        ];
+        var (objects, key) = (_store.Get<ObjectStore>(), ObjectKeys.Source(video));
+        var parts = await objects.ListPartsAsync(key, upload, Ct);
+        _proxy.Before = request =>
+            request.Query.ContainsKey("uploadId") ? objects.CompleteUploadAsync(key, upload, parts!, default) : Task.CompletedTask;
+
+        await _store.ExecuteAsync("update videos set state = 'COMPLETING', source_bytes = $1, upload_lease = now()", _file.Length);
+
+        using var answer = await _client.CompleteAsync(_id);
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        await _store.SourceIsAsync(video, _file);
+    }
+
+    [Fact]
+    public async Task A_removal_that_has_lost_its_lease_removes_nothing()
+    {
+        // While the removal waits for the store, the row becomes that of a new upload with the same id.
+        _proxy.Before = _ =>
+            _store.Database.Source.ExecuteAsync(
+                """
+                update videos set state = 'UPLOADING', upload_token = nextval('lease_tokens'), upload_lease = now() + interval '1 hour'
+                where state = 'ABORTING'
+                """,
+                [],
+                default
+            );
+
+        (await _client.AbortAsync(_id)).Dispose();
+
+        using var answer = await _client.CompleteAsync(_id);
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+    }
+}
