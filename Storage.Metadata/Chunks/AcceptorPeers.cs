@@ -3,10 +3,8 @@ using Storage.Metadata.Nodes;
 
 namespace Storage.Metadata.Chunks;
 
-/// <summary>
-/// Finds acceptors by name. Each node has one queue for the lifetime of the service, so that object checks and consensus share its POSTs.
-/// </summary>
-internal sealed class AcceptorPeers(NodeDirectory directory, NodeClient client) : IAsyncDisposable
+/// <summary>Finds acceptors by name. Each node keeps its queues as long as the service runs, so that commits share POSTs.</summary>
+internal sealed class AcceptorPeers(NodeDirectory directory, NodeClient client, TimeProvider time) : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<string, Lazy<NodeMessages>> _nodes = new();
 
@@ -18,7 +16,7 @@ internal sealed class AcceptorPeers(NodeDirectory directory, NodeClient client) 
     }
 
     public NodeMessages To(string nodeId) =>
-        _nodes.GetOrAdd(nodeId, static (id, of) => new(() => new(id, of.directory, of.client)), (directory, client)).Value;
+        _nodes.GetOrAdd(nodeId, static (id, of) => new(() => new(id, of.directory, of.client, of.time)), (directory, client, time)).Value;
 
     public async ValueTask DisposeAsync()
     {

@@ -2,13 +2,14 @@ using System.Threading.Channels;
 
 namespace Storage.Metadata.Chunks;
 
-/// <param name="Places">Batches in progress at a time. While one waits for a disk, the next one fills up.</param>
 /// <param name="MaxWeight">The item that reaches this weight is the last of its batch.</param>
-internal sealed record BatchLimits(int Places, int MaxItems, int MaxWeight = int.MaxValue);
+/// <param name="Linger">How long a batch can wait for callers that are expected.</param>
+internal sealed record BatchLimits(int MaxItems, int MaxWeight = int.MaxValue, TimeSpan Linger = default);
 
 /// <summary>
-/// Combines concurrent calls into batches that share a round trip and an fsync. An item starts immediately if a place is free. Items that
-/// arrive while all places are busy are processed together.
+/// Combines concurrent calls into batches that share a round trip and an fsync. One batch runs at a time, and the next fills up meanwhile.
+/// With <see cref="BatchLimits.Linger"/>, it waits for as many items as were present when the last one ended, so that callers which commit
+/// one chunk after the other stay together. A lone caller never waits.
 /// </summary>
 internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
 {
@@ -17,10 +18,12 @@ internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
     private readonly Channel<Waiting> _waiting = Channel.CreateBounded<Waiting>(MaxWaiting);
     private readonly CancellationTokenSource _stop = new();
     private readonly BatchLimits _bounds;
+    private readonly TimeProvider _time;
     private readonly Func<IReadOnlyList<TItem>, CancellationToken, Task<IReadOnlyList<TResult>>> _work;
     private readonly Func<Exception, bool> _isOfOne;
     private readonly Func<TItem, int> _weightOf;
     private readonly Task _working;
+    private int _expected;
 
     /// <param name="work">Returns results in the order of the items. Its token is the service's, not a caller's.</param>
     /// <param name="isOfOne">
@@ -29,13 +32,15 @@ internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
     /// <param name="weightOf">See <see cref="BatchLimits.MaxWeight"/>.</param>
     public Batcher(
         BatchLimits bounds,
+        TimeProvider time,
         Func<IReadOnlyList<TItem>, CancellationToken, Task<IReadOnlyList<TResult>>> work,
         Func<Exception, bool>? isOfOne = null,
         Func<TItem, int>? weightOf = null
     )
     {
-        (_bounds, _work, _isOfOne, _weightOf) = (bounds, work, isOfOne ?? (static _ => false), weightOf ?? (static _ => 0));
-        _working = Task.WhenAll(Enumerable.Range(0, bounds.Places).Select(_ => Task.Run(WorkAsync, _stop.Token)));
+        (_bounds, _time, _work) = (bounds, time, work);
+        (_isOfOne, _weightOf) = (isOfOne ?? (static _ => false), weightOf ?? (static _ => 0));
+        _working = Task.Run(WorkAsync, CancellationToken.None);
     }
 
     /// <summary>Throws what the work throws. If the caller cancels, the item may still be processed.</summary>
@@ -59,20 +64,7 @@ internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
         {
             while (await _waiting.Reader.WaitToReadAsync(_stop.Token))
             {
-                List<Waiting> batch = [];
-                for (
-                    var weight = 0;
-                    batch.Count < _bounds.MaxItems && weight < _bounds.MaxWeight && _waiting.Reader.TryRead(out var next);
-                    weight += _weightOf(next.Item)
-                )
-                {
-                    batch.Add(next);
-                }
-
-                if (batch.Count > 0) // another place can have taken them
-                {
-                    await WorkAsync(batch);
-                }
+                await WorkAsync(await GatherAsync());
             }
         }
         catch (OperationCanceledException) when (_stop.IsCancellationRequested)
@@ -81,11 +73,39 @@ internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
         }
     }
 
+    private async Task<List<Waiting>> GatherAsync()
+    {
+        List<Waiting> batch = [];
+        Task? lingered = null;
+        var weight = 0;
+        while (batch.Count < _bounds.MaxItems && weight < _bounds.MaxWeight)
+        {
+            if (_waiting.Reader.TryRead(out var next))
+            {
+                batch.Add(next);
+                weight += _weightOf(next.Item);
+            }
+            else if (batch.Count >= _expected || lingered is { IsCompleted: true })
+            {
+                break;
+            }
+            else
+            {
+                lingered ??= Task.Delay(_bounds.Linger, _time, _stop.Token);
+                await Task.WhenAny(_waiting.Reader.WaitToReadAsync(_stop.Token).AsTask(), lingered);
+            }
+        }
+
+        return batch;
+    }
+
     private async Task WorkAsync(List<Waiting> batch)
     {
         try
         {
             var results = await _work([.. batch.Select(waiting => waiting.Item)], _stop.Token);
+            // Counted before the callers get their results, because they could return at once and count twice.
+            _expected = _bounds.Linger > TimeSpan.Zero ? batch.Count + _waiting.Reader.Count : 0;
             for (var i = 0; i < batch.Count; i++)
             {
                 batch[i].Result.TrySetResult(results[i]);

@@ -24,17 +24,20 @@ internal sealed class DecisionStore : IAsyncDisposable
         select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10
         """;
 
-    private static readonly BatchLimits _transactions = new(Places: 2, MaxItems: 64);
+    /// <summary>The first write of a commit. It can wait as long as a commit takes, so that two groups of callers become one.</summary>
+    private static readonly BatchLimits _queryLimits = new(MaxItems: 64, Linger: TimeSpan.FromMilliseconds(12));
+
+    private static readonly BatchLimits _recordLimits = _queryLimits with { Linger = TimeSpan.FromMilliseconds(4) };
 
     private readonly NpgsqlDataSource _database;
     private readonly Batcher<Query, ChunkKnowledge> _queries;
     private readonly Batcher<(ChunkDecision Decision, long Ballot), bool> _records;
 
-    public DecisionStore(NpgsqlDataSource database)
+    public DecisionStore(NpgsqlDataSource database, TimeProvider time)
     {
         _database = database;
-        _queries = new(_transactions, QueryAsync, IsOfOne);
-        _records = new(_transactions, InsertAsync, IsOfOne);
+        _queries = new(_queryLimits, time, QueryAsync, IsOfOne);
+        _records = new(_recordLimits, time, InsertAsync, IsOfOne);
     }
 
     /// <summary>

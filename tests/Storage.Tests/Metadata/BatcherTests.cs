@@ -1,0 +1,84 @@
+using System.Threading.Channels;
+using Microsoft.Extensions.Time.Testing;
+using Storage.Metadata.Chunks;
+
+namespace Storage.Tests.Metadata;
+
+/// <summary>Tests which calls share a batch. The clock stands still, so a batch that lingers waits until the test moves it.</summary>
+public sealed class BatcherTests : IAsyncDisposable
+{
+    private static readonly TimeSpan _linger = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan _within = TimeSpan.FromSeconds(30);
+
+    private readonly FakeTimeProvider _time = new();
+    private readonly Channel<IReadOnlyList<int>> _begun = Channel.CreateUnbounded<IReadOnlyList<int>>();
+    private readonly SemaphoreSlim _ends = new(0);
+    private readonly Batcher<int, int> _batcher;
+    private Task[] _waiting = [];
+
+    public BatcherTests() => _batcher = new(new(MaxItems: 8, Linger: _linger), _time, async (items, ct) =>
+        {
+            _begun.Writer.TryWrite(items);
+            await _ends.WaitAsync(ct);
+            return items;
+        });
+
+    [Fact]
+    public async Task A_lone_caller_never_waits()
+    {
+        _ends.Release(1000);
+        for (var i = 0; i < 1000; i++)
+        {
+            Assert.Equal(i, await _batcher.DoAsync(i, Ct).WaitAsync(_within, Ct));
+        }
+    }
+
+    [Fact]
+    public async Task Callers_that_arrived_during_a_batch_wait_for_its_caller_to_return()
+    {
+        await OneAnsweredAndTwoWaitingAsync();
+        _ = _batcher.DoAsync(4, Ct);
+
+        Assert.Equal([2, 3, 4], await NextBatchAsync());
+    }
+
+    [Fact]
+    public async Task A_caller_that_does_not_return_delays_only_one_batch()
+    {
+        await OneAnsweredAndTwoWaitingAsync();
+        var next = NextBatchAsync();
+        await Poll.UntilAsync(
+            () =>
+            {
+                _time.Advance(_linger);
+                return next.IsCompleted;
+            },
+            isBegun => isBegun,
+            _within,
+            "the batch"
+        );
+        Assert.Equal([2, 3], await next);
+
+        _ends.Release(2);
+        await Task.WhenAll(_waiting).WaitAsync(_within, Ct);
+        await Task.WhenAll(_batcher.DoAsync(5, Ct), _batcher.DoAsync(6, Ct)).WaitAsync(_within, Ct);
+        Assert.Equal([5, 6], await NextBatchAsync());
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _batcher.DisposeAsync();
+        _ends.Dispose();
+    }
+
+    private async Task OneAnsweredAndTwoWaitingAsync()
+    {
+        var first = _batcher.DoAsync(1, Ct);
+        Assert.Equal([1], await NextBatchAsync());
+        _waiting = [_batcher.DoAsync(2, Ct), _batcher.DoAsync(3, Ct)];
+        _ends.Release();
+        await first;
+    }
+
+    private Task<IReadOnlyList<int>> NextBatchAsync() => _begun.Reader.ReadAsync(Ct).AsTask().WaitAsync(_within, Ct);
+}
