@@ -25,7 +25,7 @@ public sealed class StreamingMetrics
         _reads = meter.CreateCounter<long>(
             "streaming.segment.reads",
             "{read}",
-            "Segment reads by source: memory, disk, joined (another request's fetch), store (a miss)."
+            "Segment reads by source: memory, disk, joined (another request's fetch), store (a miss), ahead (before any request)."
         );
         _bytes = meter.CreateCounter<long>("streaming.segment.bytes", "By", "Bytes of segments written to clients.");
         _evictions = meter.CreateCounter<long>("streaming.segment.evictions", "{segment}", "Segments evicted from a cache, by tier.");

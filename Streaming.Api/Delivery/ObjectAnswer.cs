@@ -46,6 +46,10 @@ public sealed class ObjectAnswer(SegmentCache segments, StreamingMetrics metrics
             WriteHead(context.Response, status, wanted, range, caching);
             metrics.Sent(range.Length);
             await SegmentSender.WriteAsync(context, opened, range.Start, range.Length);
+            if (range.Length == wanted.Bytes)
+            {
+                segments.ReadAhead(wanted);
+            }
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {

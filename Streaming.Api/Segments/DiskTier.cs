@@ -52,6 +52,8 @@ public sealed partial class DiskTier(IOptions<StreamingOptions> options, Streami
         }
     }
 
+    public bool Contains(string key) => _pending.ContainsKey(key) || _files.Contains(key);
+
     /// <summary>Finds a segment that waits to be written.</summary>
     public bool TryGetPending(string key, [NotNullWhen(true)] out byte[]? bytes) => _pending.TryGetValue(key, out bytes);
 

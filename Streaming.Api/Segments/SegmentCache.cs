@@ -65,10 +65,33 @@ public sealed partial class SegmentCache(
             }
 
             metrics.Read("store");
-            SegmentFetch fetch = new(wanted, wanted.Bytes <= _maxInMemory ? null : disk.Folder.NextFile());
-            _fetches[wanted.Key] = fetch;
-            _running[fetch] = Task.Run(() => RunAsync(fetch), CancellationToken.None);
-            return new(null, null, fetch);
+            return new(null, null, Begin(wanted, isAhead: false));
+        }
+    }
+
+    /// <summary>
+    /// Fetches the segment after <paramref name="sent"/> if a player is moving along its track: the one before is still in memory. Leaves
+    /// half of the fetch slots to requests.
+    /// </summary>
+    public void ReadAhead(ServedObject sent)
+    {
+        if (
+            sent.Neighbours is not ({ } before, { } after)
+            || after.Bytes > _maxInMemory
+            || IsCached(after)
+            || !_memory.Contains(before.Key)
+        )
+        {
+            return;
+        }
+
+        lock (_gate)
+        {
+            if (_fetches.Count < options.Value.ConcurrentFetches / 2 && !_fetches.ContainsKey(after.Key) && !IsCached(after))
+            {
+                metrics.Read("ahead");
+                Begin(after, isAhead: true);
+            }
         }
     }
 
@@ -87,6 +110,17 @@ public sealed partial class SegmentCache(
         await _stopping.CancelAsync();
         await Task.WhenAll(_running.Values);
         _stopping.Dispose();
+    }
+
+    private bool IsCached(ServedObject wanted) => _memory.Contains(wanted.Key) || disk.Contains(wanted.Key);
+
+    /// <param name="isAhead">Whether no request waits for it. The cache itself is then the fetch's first reader.</param>
+    private SegmentFetch Begin(ServedObject wanted, bool isAhead)
+    {
+        SegmentFetch fetch = new(wanted, wanted.Bytes <= _maxInMemory ? null : disk.Folder.NextFile());
+        _fetches[wanted.Key] = fetch;
+        _running[fetch] = Task.Run(() => RunAsync(fetch, isAhead), CancellationToken.None);
+        return fetch;
     }
 
     private OpenSegment? OpenCached(ServedObject wanted)
@@ -126,7 +160,7 @@ public sealed partial class SegmentCache(
         }
     }
 
-    private async Task RunAsync(SegmentFetch fetch)
+    private async Task RunAsync(SegmentFetch fetch, bool isAhead)
     {
         FetchFailedException? failure = null;
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(fetch.Abandoned, _stopping.Token);
@@ -157,6 +191,10 @@ public sealed partial class SegmentCache(
         }
 
         fetch.End(failure);
+        if (isAhead)
+        {
+            fetch.Leave();
+        }
     }
 
     /// <summary>Runs before the fetch leaves the table, so that the next request finds either of them.</summary>

@@ -18,6 +18,9 @@ public sealed class ServedObject(StoredObject stored, EdgeSegment? edge = null)
 
     public EdgeSegment? Edge => edge;
 
+    /// <summary>What a player of the same track loads before and after it. Set once, when a video's segments are listed.</summary>
+    public (ServedObject? Before, ServedObject? After) Neighbours { get; set; }
+
     public StringValues ContentType { get; } = stored.ContentType;
 
     /// <summary>Strong, because it is derived from the content.</summary>

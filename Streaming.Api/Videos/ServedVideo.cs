@@ -51,10 +51,13 @@ public sealed class ServedVideo
 
         foreach (var track in catalogue.Tracks)
         {
-            AddSegment(track, null, track.Init);
+            var before = AddSegment(track, null, track.Init);
             for (var index = 0; index < track.Segments.Count; index++)
             {
-                AddSegment(track, index, track.Segments[index].Object);
+                var segment = AddSegment(track, index, track.Segments[index].Object);
+                segment.Neighbours = (before, null);
+                before.Neighbours = before.Neighbours with { After = segment };
+                before = segment;
             }
         }
 
@@ -69,10 +72,13 @@ public sealed class ServedVideo
             + (places.Sum(place => (long)place.Count) * BytesPerChunk);
 
         // All are served as video/mp4: the contract requires video/*, and players ignore it.
-        void AddSegment(Track track, int? index, StoredObject stored) =>
-            _segments.Add(
-                $"{new SegmentId(catalogue.Version, track.Name, index)}",
-                new(stored with { ContentType = "video/mp4" }, edge is null ? null : new(edge, firsts[stored.Key]))
+        ServedObject AddSegment(Track track, int? index, StoredObject stored) =>
+            _segments[$"{new SegmentId(catalogue.Version, track.Name, index)}"] = new(
+                stored with
+                {
+                    ContentType = "video/mp4",
+                },
+                edge is null ? null : new(edge, firsts[stored.Key])
             );
     }
 

@@ -187,6 +187,35 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
         Assert.Equal(asked, seen);
     }
 
+    [Fact]
+    public async Task The_segments_of_a_track_go_to_one_replica_until_it_fails_and_tracks_are_spread()
+    {
+        var failing = -1;
+        gateway.Handler = (replica, context) =>
+        {
+            context.Response.StatusCode = replica == failing ? 503 : 200;
+            return context.Response.WriteAsync($"{replica}", Ct);
+        };
+        HashSet<string> used = [];
+        for (var i = 0; i < 40; i++)
+        {
+            used.Add(await ReplicaOfAsync($"/stream/{Guid.NewGuid()}/segment/v1-480p"));
+        }
+
+        Assert.Equal(2, used.Count);
+        failing = 0;
+        for (var i = 0; i < 20; i++)
+        {
+            Assert.Equal("1", await ReplicaOfAsync($"/stream/{Guid.NewGuid()}/segment/v1-480p"));
+        }
+
+        async Task<string> ReplicaOfAsync(string track)
+        {
+            string[] ends = ["init.mp4", "00000.m4s", "00001.m4s"];
+            return Assert.Single((await Task.WhenAll(ends.Select(end => gateway.Http.GetStringAsync($"{track}-{end}", Ct)))).Distinct());
+        }
+    }
+
     /// <summary>The answers are kept, so that a wrong cache key gives a wrong answer.</summary>
     [Fact]
     public async Task Only_playlists_are_kept_twice_for_players_that_ask_before_the_video_is_ready_and_for_others()

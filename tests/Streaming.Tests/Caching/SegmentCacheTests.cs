@@ -195,6 +195,23 @@ public sealed class SegmentCacheTests(Stack stack) : IClassFixture<Stack>
         });
     }
 
+    [Fact]
+    public async Task A_player_that_moves_along_a_track_has_its_next_segment_read_ahead_and_a_seek_has_not()
+    {
+        var video = await stack.Library.ReadyAsync([.. Enumerable.Repeat(50_000, 6)]);
+        string[] ids = [.. Enumerable.Range(0, 6).Select(index => $"v1-720p-{index:D5}.m4s")];
+        int[] Gets() => [.. ids.Select(id => stack.Store.GetsOf(video.ObjectOf(id).Key))];
+
+        await stack.Replica.ReadAllAsync(video, [ids[4]]);
+        await stack.Replica.ReadAllAsync(video, ["v1-720p-init.mp4"]);
+        await stack.Replica.ReadAllAsync(video, [ids[0]]);
+        await Poll.UntilAsync(Gets, gets => gets[1] == 1, TimeSpan.FromSeconds(10), "The second segment is fetched");
+        await stack.Replica.ReadAllAsync(video, [ids[1]]);
+        await Poll.UntilAsync(Gets, gets => gets[2] == 1, TimeSpan.FromSeconds(10), "The third segment is fetched");
+
+        Assert.Equal([1, 1, 1, 0, 1, 0], Gets());
+    }
+
     private async Task<(SeededVideo Video, string Key)> SegmentAsync(int bytes)
     {
         var video = await stack.Library.ReadyAsync(bytes);
