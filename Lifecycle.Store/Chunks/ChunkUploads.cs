@@ -85,7 +85,7 @@ public sealed class ChunkUploads(LifecycleDatabase database)
                 """
                 select v.id, j.id from chunk_uploads c join videos v on v.id = c.video_id
                 cross join lateral (select id from jobs where video_id = v.id and kind = 'distribute' order by sequence desc limit 1) j
-                where c.withdrawn_at is null and v.visibility = 'private' limit $1
+                where c.is_suspect and c.withdrawn_at is null and v.visibility = 'private' limit $1
                 """,
                 [most],
                 row => (row.GetGuid(0), row.GetGuid(1)),
@@ -123,7 +123,7 @@ public sealed class ChunkUploads(LifecycleDatabase database)
         await database.Source.ListAsync(
             """
             select c.video_id from chunk_uploads c join videos v on v.id = c.video_id
-            where (v.state = 'DELETED' or c.withdrawn_at is not null) and not exists (
+            where c.is_suspect and (v.state = 'DELETED' or c.withdrawn_at is not null) and not exists (
                 select from tasks t join jobs j on j.id = t.job_id where t.video_id = v.id and t.state = 'leased' and j.kind = 'distribute')
             order by random() limit $1
             """,

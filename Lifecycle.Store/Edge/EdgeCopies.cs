@@ -170,7 +170,7 @@ public sealed class EdgeCopies(LifecycleDatabase database)
         database.Source.ListAsync(
             """
             select e.video_id from edge_copies e join videos v on v.id = e.video_id join jobs j on j.id = e.id
-            where e.is_wanted and (v.state <> 'READY' or v.version <> j.version or v.visibility = 'private')
+            where e.is_suspect and e.is_wanted and (v.state <> 'READY' or v.version <> j.version or v.visibility = 'private')
             union
             select v.id from videos v where v.edge and v.state = 'READY' and v.visibility <> 'private'
                 and not exists (select from edge_copies e where e.video_id = v.id and e.is_wanted)

@@ -27,49 +27,6 @@ public sealed class LargeTablesTests(Servers servers)
     /// <summary>Rows that a node of a plan may read. Lists count up to 1,000 videos; large tables have 5,000 rows or more.</summary>
     private const int MaxRows = 1500;
 
-    /// <summary>Finished videos of 2020. The first account owns all but ten. Ids sort by age, and before those of new rows.</summary>
-    private const string Fill = """
-        create function pg_temp.id(n int) returns uuid language sql immutable as 'select lpad(to_hex(n), 32, ''0'')::uuid';
-        insert into videos (id, state, sequence, version, file_name, source_bytes, owner_id, visibility, created_at, updated_at)
-        select pg_temp.id(n), case when n % 1000 = 1 then 'FAILED' else 'READY' end, 3, 1, 'a.mp4', 1000,
-            (select id from users where role = 'user' order by id offset (n % 1000 = 0)::int limit 1),
-            case when n % 10 = 0 then 'public' else 'unlisted' end, at, at
-        from generate_series(1, 10000) n, lateral (select timestamptz '2020-01-01' + n * interval '1 minute' as at) age;
-        insert into video_history (video_id, sequence, trigger, state) select id, n, 'Filled', state from videos, generate_series(1, 3) n;
-        insert into video_versions (video_id, version, catalogue, conformance, media)
-        select id, 1, '{"version":1,"durationSeconds":1,"video":[],"audio":[]}', '{}', '{}' from videos;
-        insert into video_order select id, owner_id, md5(id::text), updated_at from videos;
-        insert into video_words
-        select id, owner_id, to_tsvector('simple', 'holiday' || case when state = 'FAILED' then ' zebra' else '' end)
-            || array_to_tsvector(array['@' || owner_id, '+' || visibility]) from videos;
-        delete from unindexed_videos;
-        insert into jobs (id, video_id, state, version, created_at, started_at, finished_at)
-        select id, id, case state when 'READY' then 'completed' else 'failed' end, 1, created_at, created_at, created_at from videos;
-        insert into tasks (id, job_id, video_id, kind, ordinal, state, priority, job_sequence)
-        select gen_random_uuid(), id, id, unnest(array['plan', 'finalize']), 0, 'done', 5, sequence from jobs;
-        insert into task_runs (task_id, lease_token, attempt, worker_id, outcome) select id, 0, 1, 'worker-old', 'Completed' from tasks;
-        insert into dead_letters (id, task_id, job_id, video_id, category, reason, attempts)
-        select t.id, t.id, j.id, j.id, 'media', 'Filled', 1 from jobs j join tasks t on t.job_id = j.id where j.state = 'failed';
-        insert into webhook_deliveries (id, webhook_id, event, payload, state, ended_at)
-        select j.id, w.id, 'job.completed', '', case j.state when 'failed' then 'failed' else 'delivered' end, now()
-        from jobs j, webhooks w;
-        insert into webhook_attempts (delivery_id, lease_token) select id, 0 from webhook_deliveries;
-        insert into streams (id, owner_id, title, start_time, ingest_endpoints, request_sha256, status, workflow_state, video_id,
-            accepted_at, persisted_at, ended_at)
-        select id, owner_id, 'Filled', created_at, '[]', '', 'COMPLETE', 'Succeeded', id, created_at, created_at, created_at
-        from videos order by id limit 5000;
-        insert into live_sessions (stream_id, state, slots, swept_at, sweeps) select id, 'closed', 1, ended_at, 2 from streams;
-        insert into chunk_uploads (id, video_id, title) select id, id, 'Filled' from videos order by id limit 5000;
-        insert into edge_copies (id, video_id) select id, id from videos where state = 'READY' order by id limit 5000;
-        insert into video_views (video_id, count) select id, 1 from videos;
-        insert into workers (id, instance, slots) values ('worker-old', gen_random_uuid(), 1);
-        insert into turns (owner, served) values ('left long ago', -1e9);
-        delete from totals where kind <> 'processed';
-        insert into totals select 'jobs', state, count(*) from jobs group by state
-        union all select 'bytes', '', sum(source_bytes) from videos;
-        analyze;
-        """;
-
     private const string Explain = """
         do $$
         declare setting text;
@@ -85,14 +42,6 @@ public sealed class LargeTablesTests(Servers servers)
         """;
 
     private const string Old = "00000000-0000-0000-0000-000000000064";
-
-    /// <summary>Statements that are known to read more, by a part of their text. docs/operations.md lists them.</summary>
-    private static readonly string[] _exceptions =
-    [
-        "select e.video_id from edge_copies e join videos v", // compares every edge copy with its video
-        "where c.withdrawn_at is null and v.visibility = 'private'", // these two compare every video of the chunk store
-        "where (v.state = 'DELETED' or c.withdrawn_at is not null)",
-    ];
 
     private static readonly string[] _lists =
     [
@@ -136,7 +85,7 @@ public sealed class LargeTablesTests(Servers servers)
         var small = await TestAccount.RegisterAsync(host, Ct);
         var admin = await TestAccount.AdminAsync(host, Ct);
         var webhook = await large.HookAsync("http://127.0.0.1:1", Ct, "job_completed", "job_progress");
-        await filling.ExecuteAsync($"set session_replication_role = replica; {Fill}", [], Ct); // without triggers, for speed
+        await filling.ExecuteAsync(FinishedVideos.Sql(videos: 10_000, historyRows: 3), [], Ct);
         Watch(log, store.Get<IOptionsMonitor<LoggerFilterOptions>>(), store.Get<ILoggerFactory>());
         Watch(log, host.Get<IOptionsMonitor<LoggerFilterOptions>>(), host.Get<ILoggerFactory>());
 
@@ -162,13 +111,13 @@ public sealed class LargeTablesTests(Servers servers)
         await RunPassesAsync(store, host);
 
         var plans = log.All.Where(line => line.Contains("\"Query Text\"", StringComparison.Ordinal)).Select(Parse).ToList();
-        foreach (var part in (string[])[.. _exceptions, "with page as", "insert into task_runs", "DELETE FROM ONLY \"public\".\"tasks\""])
+        foreach (var part in (string[])["is_suspect", "with page as", "insert into task_runs", "DELETE FROM ONLY \"public\".\"tasks\""])
         {
             Assert.Contains(plans, plan => plan.Statement.Contains(part, StringComparison.Ordinal));
         }
 
         var excessive = plans
-            .Where(plan => plan.Most.Rows > MaxRows && !_exceptions.Any(part => plan.Statement.Contains(part, StringComparison.Ordinal)))
+            .Where(plan => plan.Most.Rows > MaxRows)
             .DistinctBy(plan => plan.Statement)
             .Select(plan => $"{plan.Most.Node} read {plan.Most.Rows} rows for:\n{plan.Statement}")
             .ToList();
