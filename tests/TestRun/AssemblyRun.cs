@@ -67,9 +67,8 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, string resul
             .. lane switch
             {
                 Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
-                _ when names.Count > 0 => Without("Containers"),
                 Lane.Soak => ["-trait", "Category=Soak"],
-                Lane.Full => Without("Soak", "Containers"),
+                _ when lane == Lane.Full || names.Count > 0 => Without("Soak", "Containers"),
                 _ => Without("Long", "Soak", "Containers"),
             },
         ];

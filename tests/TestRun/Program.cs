@@ -8,7 +8,7 @@ using TestRun;
 const string Help = """
     ./test [--full | --soak | --containers] [--seed N] [--coverage] [NAME ...]
 
-      NAME       runs the tests whose class or method contains it: ./test Uploads TusLock
+      NAME       runs the tests whose class or method contains it: ./test Uploads TusLock. Includes long ones, but not those of --soak
       --full     runs the long tests too, more than an hour
       --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade; about an hour
       --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about 20 minutes

@@ -6,7 +6,7 @@ namespace AppHost.Tests.Deployments;
 
 /// <summary>
 /// Starts the previous version, and replaces its services one by one with this build's, on the same database and broker. Clients upload,
-/// broadcast and play meanwhile. <c>UPGRADE_FROM=COMMIT ./test RollingUpgrade</c> begins with another version.
+/// broadcast and play meanwhile. <c>UPGRADE_FROM=COMMIT ./test --soak RollingUpgrade</c> begins with another version.
 /// </summary>
 public sealed class RollingUpgradeTests : IDisposable
 {
