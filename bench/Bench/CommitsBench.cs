@@ -28,7 +28,7 @@ internal static class CommitsBench
         string[] folders = [.. Enumerable.Range(1, Nodes).Select(i => platform.Environment($"storage-node-{i}", "STATE_DIRECTORY"))];
         Dictionary<int, double> medians = [];
         var before = await Fsyncs.CountAsync(database, folders, ct);
-        foreach (var clients in (int[])[1, 8, 64])
+        foreach (var clients in (int[])[64, 8, 1]) // the first run also compiles the code
         {
             List<double> rates = [];
             var committed = 0;

@@ -6,6 +6,7 @@ using Lifecycle.Store.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using VideoPlatform.Media;
 using VideoPlatform.Media.Encoders;
+using VideoPlatform.Media.Ffmpeg;
 
 namespace Bench;
 
@@ -110,7 +111,13 @@ internal static class FirstFrameBench
         var started = Stopwatch.GetTimestamp();
         await Tool.RunAsync(
             folder,
-            ["nice", "-n", "5", "ffmpeg", .. ChunkArguments.Build(plan, first, source, null, coversHoles: false)],
+            [
+                "nice",
+                "-n",
+                $"{FfmpegSandbox.DefaultNiceness}",
+                "ffmpeg",
+                .. ChunkArguments.Build(plan, first, source, null, coversHoles: false),
+            ],
             ct
         );
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;

@@ -18,21 +18,24 @@ internal static class IdleBench
         await Task.Delay(period, TimeProvider.System, ct); // until the services have slowed their polls
 
         await database.ExecuteAsync("select pg_stat_statements_reset()", [], ct);
-        var before = platform.Services.ToDictionary(name => name, name => ProcessTimes.CpuSeconds(platform.Pid(name)).Own);
+        var before = platform.Services.ToDictionary(name => name, name => ProcessTimes.CpuSeconds(platform.Pid(name)).Total);
         await Task.Delay(period, TimeProvider.System, ct);
         var uses = platform
             .Services.Select(name =>
                 (
                     Name: name,
-                    Percent: 100 * (ProcessTimes.CpuSeconds(platform.Pid(name)).Own - before[name]) / period.TotalSeconds,
+                    Percent: 100 * (ProcessTimes.CpuSeconds(platform.Pid(name)).Total - before[name]) / period.TotalSeconds,
                     Resident: ProcessTimes.Bytes(platform.Pid(name), "VmRSS") >> 20,
-                    Own: ProcessTimes.Bytes(platform.Pid(name), "RssAnon") >> 20
+                    Own: ProcessTimes.Bytes(platform.Pid(name), "RssAnon") >> 20,
+                    Share: ProcessTimes.Bytes(platform.Pid(name), "Pss", "smaps_rollup") >> 20
                 )
             )
             .ToList();
-        uses.Add(("all", uses.Sum(use => use.Percent), uses.Sum(use => use.Resident), uses.Sum(use => use.Own)));
-        Session.Print("                      % of a core  MiB resident  MiB not shared");
-        uses.ForEach(use => Session.Print($"  {use.Name, -22} {use.Percent, 8:0.0} {use.Resident, 13} {use.Own, 15}"));
+        uses.Add(
+            ("all", uses.Sum(use => use.Percent), uses.Sum(use => use.Resident), uses.Sum(use => use.Own), uses.Sum(use => use.Share))
+        );
+        Session.Print("                      % of a core  MiB resident  MiB not shared  MiB with its share");
+        uses.ForEach(use => Session.Print($"  {use.Name, -22} {use.Percent, 8:0.0} {use.Resident, 13} {use.Own, 15} {use.Share, 19}"));
 
         foreach (var group in (string[])["userid::regrole::text", @"left(regexp_replace(query, '\s+', ' ', 'g'), 100)"])
         {

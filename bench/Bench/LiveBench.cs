@@ -22,6 +22,8 @@ internal static class LiveBench
     {
         var files = Directory.CreateDirectory(Path.Combine(session.Scratch, "peer")).FullName;
         var platform = await session.StartAsync(new(PeerFiles: files), ct);
+        var video = await platform.UploadAsync(await Sources.VideoAsync(session, "854x480", 2, noise: 6, ct), ct);
+        await StatusClient.ReadyAsync(platform.Gateway, video, ct);
         await platform.StopWorkersAsync(ct);
         var database = (await platform.JoinAsync(ct)).GetRequiredService<LifecycleDatabase>();
         var stream = $"bench-{Guid.NewGuid():N}-live";
@@ -39,11 +41,13 @@ internal static class LiveBench
             ["nginx, the same text"] = new(platform.Endpoint("peer"), "/480p.m3u8"),
             ["replica"] = new(platform.Endpoint("streaming-api-1"), path),
             ["gateway, 2 replicas"] = new(platform.Gateway, path),
+            // The most that caching live playlists could give: this one has a single segment.
+            ["gateway, from its cache"] = new(platform.Gateway, $"/stream/{video}/manifest/480p"),
         };
 
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(ct);
         var growing = GrowAsync(database, stream, Segments, ended.Token);
-        var comparison = await Comparison.RunAsync(session, targets, most: 10, seconds: 4, (target, seconds) =>
+        var comparison = await Comparison.RunAsync(session, targets, most: 8, seconds: 3, (target, seconds) =>
             Load.RunAsync(session, target, Connections, seconds, [], ct)
         );
         await ended.CancelAsync();
@@ -53,9 +57,12 @@ internal static class LiveBench
                 + $"cores), {segments - Segments} segments added meanwhile"
         );
         comparison.Print();
-        var ratio = comparison.Ratio("replica", "nginx, the same text");
-        Session.Print($"replica over nginx: {ratio.Text()}");
-        return ratio.Median;
+        foreach (var name in targets.Keys.Skip(1))
+        {
+            Session.Print($"{name} over nginx: {comparison.Ratio(name, "nginx, the same text").Text()}");
+        }
+
+        return comparison.Ratio("gateway, 2 replicas", "nginx, the same text").Median;
     }
 
     /// <summary>

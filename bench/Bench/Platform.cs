@@ -5,9 +5,11 @@ using System.Text.Json;
 using Aspire.Hosting;
 using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
-using Lifecycle.Store.Jobs;
+using Lifecycle.Store.Chunks;
+using Lifecycle.Store.Edge;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Outbox;
+using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Uploads;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
@@ -24,14 +26,26 @@ namespace Bench;
 /// <param name="UploadSettings">Additional settings of Upload.Api.</param>
 /// <param name="StoreSettings">Additional settings of the storage nodes and the metadata service.</param>
 /// <param name="AsShipped">Uses the default settings with all limits. Only <paramref name="Workers"/> still applies.</param>
+/// <param name="ApiReplicas">Number of Upload.Api processes, and of Streaming.Api processes.</param>
 public sealed record PlatformOptions(
     int Workers = 2,
     int Threads = 1,
     string? PeerFiles = null,
     IReadOnlyDictionary<string, string>? UploadSettings = null,
     IReadOnlyDictionary<string, string>? StoreSettings = null,
-    bool AsShipped = false
-);
+    bool AsShipped = false,
+    int ApiReplicas = 2
+)
+{
+    /// <summary>Settings of Upload.Api with which one client can send as fast as it is answered.</summary>
+    public static IReadOnlyDictionary<string, string> Unlimited { get; } =
+        new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["ratelimit__requestsPerSecond"] = "1000000",
+            ["ratelimit__burst"] = "1000000",
+            ["Uploads__MaxConcurrent"] = "64",
+        };
+}
 
 public sealed record Account(Guid Id, string ApiKey, string Token);
 
@@ -64,7 +78,12 @@ public sealed class Platform : IAsyncDisposable
         within.CancelAfter(_startWithin);
         Platform platform = new(
             await AppHostRun.CreateAsync(
-                ["--ChunkStore:Open=true", $"--Replicas:processing-worker={options.Workers}"],
+                [
+                    "--ChunkStore:Open=true",
+                    $"--Replicas:processing-worker={options.Workers}",
+                    $"--Replicas:upload-api={options.ApiReplicas}",
+                    $"--Replicas:streaming-api={options.ApiReplicas}",
+                ],
                 builder => Configure(builder, options),
                 within.Token
             ),
@@ -153,6 +172,15 @@ public sealed class Platform : IAsyncDisposable
     public Task StopAsync(string resource, CancellationToken ct) =>
         _run.Application.ResourceCommands.ExecuteCommandAsync(resource, KnownResourceCommands.StopCommand, ct);
 
+    /// <summary>Starts a resource again, and waits until its new process is in the given state.</summary>
+    public async Task RestartAsync(string resource, string state, CancellationToken ct)
+    {
+        var notifications = _run.Application.ResourceNotifications;
+        var old = Pid(resource);
+        await _run.Application.ResourceCommands.ExecuteCommandAsync(resource, KnownResourceCommands.RestartCommand, ct);
+        await notifications.WaitForResourceAsync(resource, now => now.Pid > 0 && now.Pid != old && now.Snapshot.State?.Text == state, ct);
+    }
+
     /// <summary>Registers an account and logs in.</summary>
     public Task<Account> AccountAsync(CancellationToken ct) => AccountAsync(Http, ct);
 
@@ -202,7 +230,7 @@ public sealed class Platform : IAsyncDisposable
             .AddPostgres("videodb", connections: 8)
             .AddRabbitMQ("messaging")
             .AddS3("storage", bucket => builder.Services.AddSingleton(new Bucket(bucket)));
-        builder.Services.AddUploadStore().AddJobStore().AddOutboxRelay();
+        builder.Services.AddUploadStore().AddTaskStore().AddEdgeStore().AddChunkUploadStore().AddObjectCleanup().AddOutboxRelay();
         _member = builder.Build();
         await _member.StartAsync(ct);
         return _member.Services;

@@ -27,11 +27,11 @@ public static class ProcessTimes
         return new(Seconds(11..13), Seconds(13..15));
     }
 
-    /// <summary>Reads a line of /proc/PID/status in bytes: VmRSS is the current memory, VmHWM the maximum so far.</summary>
-    public static long Bytes(int pid, string line) =>
+    /// <summary>Reads a line of /proc/PID/FILE in bytes: VmRSS is the current memory, VmHWM the maximum so far.</summary>
+    public static long Bytes(int pid, string line, string file = "status") =>
         1024
         * long.Parse(
-            File.ReadLines($"/proc/{pid}/status")
+            File.ReadLines($"/proc/{pid}/{file}")
                 .First(each => each.StartsWith(line + ":", StringComparison.Ordinal))
                 .Split((char[])[' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1],
             CultureInfo.InvariantCulture

@@ -6,6 +6,8 @@ using Bench;
 Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new(StringComparer.Ordinal)
 {
     ["transcode"] = TranscodeBench.RunAsync,
+    ["ten"] = TranscodeBench.TenAsync,
+    ["shapes"] = TranscodeBench.ShapesAsync,
     ["first-frame"] = FirstFrameBench.RunAsync,
     ["segments"] = SegmentsBench.RunAsync,
     ["private"] = PrivateBench.RunAsync,
@@ -22,6 +24,8 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["attack"] = AttackBench.RunAsync,
     ["coded"] = CodedBench.RunAsync,
     ["idle"] = IdleBench.RunAsync,
+    ["large"] = LargeBench.RunAsync,
+    ["crowd"] = CrowdBench.RunAsync,
     ["erasure"] = ErasureBench.RunAsync,
     ["jobs"] = (session, ct) => ApiBench.RunAsync(session, ApiBench.JobGet, ct),
     ["initiate"] = (session, ct) => ApiBench.RunAsync(session, ApiBench.Initiate, ct),

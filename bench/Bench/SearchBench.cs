@@ -14,12 +14,6 @@ internal static class SearchBench
     private const int Videos = 1_000_000;
     private const double AimMilliseconds = 50;
 
-    private static readonly Dictionary<string, string> _settings = new(StringComparer.Ordinal)
-    {
-        ["ratelimit__requestsPerSecond"] = "1000000",
-        ["ratelimit__burst"] = "1000000",
-    };
-
     /// <summary>The words <c>rare</c>, <c>some</c> and <c>often</c> are in 0.01, 1 and 10 % of the titles.</summary>
     private static readonly string[] _queries =
     [
@@ -37,7 +31,7 @@ internal static class SearchBench
 
     public static async Task<double> RunAsync(Session session, CancellationToken ct)
     {
-        var platform = await session.StartAsync(new(UploadSettings: _settings), ct);
+        var platform = await session.StartAsync(new(UploadSettings: PlatformOptions.Unlimited), ct);
         await platform.StopWorkersAsync(ct);
         var account = await platform.AccountAsync(ct);
         var started = Stopwatch.GetTimestamp();

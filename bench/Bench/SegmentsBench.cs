@@ -11,6 +11,9 @@ internal static class SegmentsBench
     private const int Clients = 16;
     private const double WantedBytes = 1.5e6;
 
+    /// <summary>A player waits for seconds. This is enough for a replica to read ahead.</summary>
+    private static readonly TimeSpan _betweenSegments = TimeSpan.FromMilliseconds(200);
+
     public static async Task<double> RunAsync(Session session, CancellationToken ct)
     {
         // The last segment of 720p at its maximum rate has about 1.5 MB.
@@ -42,8 +45,8 @@ internal static class SegmentsBench
         );
         comparison.Print();
         var gateway = comparison.Ratio("gateway", "nginx");
-        Session.Print($"replica over nginx: {comparison.Ratio("replica", "nginx").Text()} (aim 0.5)");
-        Session.Print($"gateway over nginx: {gateway.Text()} (aim 0.9)");
+        Session.Print($"replica over nginx: {comparison.Ratio("replica", "nginx").Text()} (aim 0.95)");
+        Session.Print($"gateway over nginx: {gateway.Text()} (aim 0.95)");
         return gateway.Median;
     }
 
@@ -67,6 +70,7 @@ internal static class SegmentsBench
             foreach (var line in playlist.Split('\n').Where(line => line.StartsWith("../segment/", StringComparison.Ordinal)))
             {
                 var path = $"/stream/{video}/{line[3..]}";
+                await Task.Delay(_betweenSegments, TimeProvider.System, ct);
                 var started = Stopwatch.GetTimestamp();
                 var content = await platform.Http.GetByteArrayAsync(path, ct);
                 reads.Add((path, content.Length, Stopwatch.GetElapsedTime(started).TotalMilliseconds));

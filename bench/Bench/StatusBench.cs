@@ -47,12 +47,7 @@ internal static class StatusBench
     /// <summary>Moves a video from UPLOADED to READY while a client is connected. Returns the delay of each message.</summary>
     private static async Task<IReadOnlyList<double>> VideoAsync(Platform platform, IServiceProvider services, CancellationToken ct)
     {
-        var uploads = services.GetRequiredService<UploadStore>();
-        var video = Guid.CreateVersion7();
-        var token = await uploads.BeginAsync(video, null, null, null, isPartial: false, use: null, ct);
-        await uploads.BytesSentAsync(video, token, 1, new byte[32], ct);
-        await uploads.VerifiedAsync(video, ct);
-
+        var video = await UploadedAsync(services, ct);
         using var client = await StatusClient.OpenAsync(platform.Gateway, video, ct);
         await client.NextAsync(ct); // the snapshot
         List<double> delays = [];
@@ -67,7 +62,19 @@ internal static class StatusBench
         return delays;
     }
 
-    private static async Task<long> MoveAsync(LifecycleDatabase database, Guid videoId, VideoTrigger trigger, CancellationToken ct)
+    /// <summary>Creates the rows of an UPLOADED video and of its job, without any bytes.</summary>
+    internal static async Task<Guid> UploadedAsync(IServiceProvider services, CancellationToken ct)
+    {
+        var uploads = services.GetRequiredService<UploadStore>();
+        var video = Guid.CreateVersion7();
+        var token = await uploads.BeginAsync(video, null, null, null, isPartial: false, use: null, ct);
+        await uploads.BytesSentAsync(video, token, 1, new byte[32], ct);
+        await uploads.VerifiedAsync(video, ct);
+        return video;
+    }
+
+    /// <returns>The time of the commit, as a <see cref="Stopwatch"/> timestamp.</returns>
+    internal static async Task<long> MoveAsync(LifecycleDatabase database, Guid videoId, VideoTrigger trigger, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         var video = await transaction.LockVideoAsync(videoId, ct);

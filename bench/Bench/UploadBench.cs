@@ -22,7 +22,7 @@ internal static class UploadBench
         var bytes = session.Quick ? 64L << 20 : 1L << 30;
         var small = await FileAsync(session, "small", 32 << 20, ct);
         var large = await FileAsync(session, "large", bytes, ct);
-        var platform = await session.StartAsync(new(), ct);
+        var platform = await session.StartAsync(new(UploadSettings: PlatformOptions.Unlimited), ct);
         await platform.StopWorkersAsync(ct); // they would fetch and probe the gigabyte during the next measurement
         var objects = (await platform.JoinAsync(ct)).GetRequiredService<ObjectStore>();
         foreach (var _ in _replicas)
@@ -32,6 +32,8 @@ internal static class UploadBench
         }
 
         var memory = MemoryWatch.Start([.. _replicas.Select(platform.Pid)], ct);
+        double Spent() => _replicas.Sum(replica => ProcessTimes.CpuSeconds(platform.Pid(replica)).Own);
+        var spent = Spent();
         List<double> uploads = [],
             puts = [];
         while (session.Another(uploads.Count, session.Quick ? 2 : 3))
@@ -55,7 +57,28 @@ internal static class UploadBench
             $"{each.Before >> 20} MiB before, at most {each.Peak >> 20} (+{(each.Peak - each.Before) >> 20})"
         );
         Session.Print($"Upload.Api's memory: {string.Join(", ", memories)}; aim below +64 MiB");
+        Session.Print($"Upload.Api's CPU time: {(Spent() - spent) / (uploads.Count * bytes / (double)(1 << 30)):0.0} s per GiB");
+        await ManySmallAsync(session, platform, objects, ct);
         return new Figures(puts.Zip(uploads, (put, upload) => put / upload)).Median;
+    }
+
+    /// <summary>Compares 1,000 uploads of 100 kB, 32 at a time, to as many plain PUTs.</summary>
+    private static async Task ManySmallAsync(Session session, Platform platform, ObjectStore objects, CancellationToken ct)
+    {
+        var path = Path.Combine(session.Scratch, "tiny");
+        await File.WriteAllBytesAsync(path, RandomNumberGenerator.GetBytes(100_000), ct);
+        var count = session.Quick ? 100 : 1000;
+        var uploads = await RateAsync(token => platform.UploadAsync(path, token));
+        var puts = await RateAsync(token => objects.PutFileAsync($"bench/{Guid.NewGuid():N}", path, "video/mp4", token));
+        Session.Print($"{count} files of 100 kB: {uploads:0} uploads/s, {puts:0} plain PUTs/s, ratio {uploads / puts:0.00}");
+
+        async Task<double> RateAsync(Func<CancellationToken, Task> send)
+        {
+            var started = Stopwatch.GetTimestamp();
+            ParallelOptions clients = new() { MaxDegreeOfParallelism = 32, CancellationToken = ct };
+            await Parallel.ForAsync(0, count, clients, (_, token) => new(send(token)));
+            return count / Stopwatch.GetElapsedTime(started).TotalSeconds;
+        }
     }
 
     /// <summary>Creates a file of random bytes, which cannot be compressed or deduplicated.</summary>
