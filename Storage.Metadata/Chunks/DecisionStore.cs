@@ -101,14 +101,14 @@ internal sealed class DecisionStore : IAsyncDisposable
             ct
         );
 
-    /// <summary>The usual case: nothing is recorded yet and the video is not deleted.</summary>
+    /// <summary>The usual case: nothing is recorded yet and the video is neither deleted nor locked.</summary>
     /// <returns><see langword="false"/> for each record that is another case.</returns>
     private Task<IReadOnlyList<bool>> InsertAsync(IReadOnlyList<(ChunkDecision Decision, long Ballot)> records, CancellationToken ct) =>
         _database.BatchAsync(
             $"""
-            with video as (select status from videos where id = $2 for share), -- waits for a deletion under way, and sees its end
+            with video as (select status from videos where id = $2 for share skip locked), -- one deletion must not delay all videos
             decided as (
-                {Insert} where not exists (select from video where status = 'deleted')
+                {Insert} where coalesce((select status <> 'deleted' from video), not exists (select from videos where id = $2))
                 on conflict do nothing returning chunk_id, mode, nodes, fragments),
             placed as (insert into chunk_placements (chunk_id, mode, nodes, fragments) select chunk_id, mode, nodes, fragments from decided)
             select exists (select from decided)
@@ -120,7 +120,7 @@ internal sealed class DecisionStore : IAsyncDisposable
             ct
         );
 
-    /// <summary>The rare cases: the decision is already recorded, perhaps without its placement, or the video is deleted.</summary>
+    /// <summary>The rare cases: the decision is recorded, perhaps without its placement, or the video is deleted or locked.</summary>
     private Task<(ChunkDecision Recorded, bool IsVideoDeleted)> RecordRareCaseAsync(
         ChunkDecision decision,
         long ballot,

@@ -47,13 +47,14 @@ public sealed class ScanResistantCache<TValue>(long capacity, Action<string, TVa
         return false;
     }
 
+    /// <param name="isAhead">Whether it is added before its first use. That use is then not a hit.</param>
     /// <returns><see langword="false"/> if the key exists or weighs more than the capacity.</returns>
-    public bool TryAdd(string key, TValue value, long weight)
+    public bool TryAdd(string key, TValue value, long weight, bool isAhead = false)
     {
         List<Node> leaving = [];
         lock (_gate)
         {
-            Node node = new(key, weight, value);
+            Node node = new(key, weight, value) { Hits = isAhead ? -1 : 0 };
             if (weight > capacity || !_nodes.TryAdd(key, node))
             {
                 return false;

@@ -183,7 +183,7 @@ public sealed partial class SegmentCache(
             failure = new(FetchFailure.Unavailable, exception.Message, exception);
         }
 
-        Keep(fetch, isWhole: failure is null);
+        Keep(fetch, isWhole: failure is null, isAhead);
         lock (_gate)
         {
             _fetches.TryRemove(new(fetch.Object.Key, fetch));
@@ -198,11 +198,11 @@ public sealed partial class SegmentCache(
     }
 
     /// <summary>Runs before the fetch leaves the table, so that the next request finds either of them.</summary>
-    private void Keep(SegmentFetch fetch, bool isWhole)
+    private void Keep(SegmentFetch fetch, bool isWhole, bool isAhead)
     {
         if (isWhole && fetch.Memory is { } bytes)
         {
-            _memory.TryAdd(fetch.Object.Key, bytes, bytes.Length);
+            _memory.TryAdd(fetch.Object.Key, bytes, bytes.Length, isAhead);
         }
         else if (isWhole)
         {

@@ -25,12 +25,13 @@ internal static class SegmentsBench
 
         var cold = await ColdAsync(platform, video, ct);
         var (path, bytes) = cold.OrderBy(each => Math.Abs(each.Bytes - WantedBytes)).Select(each => (each.Path, each.Bytes)).First();
-        var delays = new Figures(cold.Select(each => each.Milliseconds));
-        Session.Print(
-            $"cold: {cold.Count} segments of {cold.Min(each => each.Bytes) / 1e6:0.00} to "
-                + $"{cold.Max(each => each.Bytes) / 1e6:0.00} MB, one at a time through the gateway: p50 {delays.Median:0.0} ms, p99 "
-                + $"{delays.Percentile(99):0.0} ms"
-        );
+        Session.Print($"first reads, {cold.Min(each => each.Bytes) / 1e6:0.00} to {cold.Max(each => each.Bytes) / 1e6:0.00} MB");
+        foreach (var reads in cold.GroupBy(each => each.Path.EndsWith("-00000.m4s", StringComparison.Ordinal)))
+        {
+            Figures delays = new(reads.Select(each => each.Milliseconds));
+            Session.Print($"  {reads.Count()} {(reads.Key ? "that begin a track" : "later ones, read ahead")}: {delays.Text("0.0")} ms");
+        }
+
         Session.Print($"warm: a segment of {bytes / 1e6:0.00} MB, {Clients} clients (wrk, on the same {Environment.ProcessorCount} cores)");
 
         await File.WriteAllBytesAsync(Path.Combine(files, "segment.m4s"), await platform.Http.GetByteArrayAsync(path, ct), ct);
@@ -67,6 +68,8 @@ internal static class SegmentsBench
         )
         {
             var playlist = await platform.Http.GetStringAsync($"/stream/{video}/{media}", ct);
+            var init = playlist.Split('"').First(part => part.EndsWith("init.mp4", StringComparison.Ordinal));
+            await platform.Http.GetByteArrayAsync($"/stream/{video}/{init[3..]}", ct);
             foreach (var line in playlist.Split('\n').Where(line => line.StartsWith("../segment/", StringComparison.Ordinal)))
             {
                 var path = $"/stream/{video}/{line[3..]}";

@@ -50,7 +50,7 @@ internal static class TranscodeBench
         return new Figures(products.Zip(raws, (product, raw) => product.WallSeconds / raw.Wall)).Median;
     }
 
-    /// <summary>Uploads ten equal videos at once. Raw ffmpeg encodes one before and one after them, instead of all ten.</summary>
+    /// <summary>Uploads ten equal videos together. Raw ffmpeg encodes one before and one after them, instead of all ten.</summary>
     public static async Task<double> TenAsync(Session session, CancellationToken ct)
     {
         const int Videos = 10;

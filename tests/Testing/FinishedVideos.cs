@@ -4,16 +4,16 @@ namespace Testing;
 public static class FinishedVideos
 {
     /// <summary>
-    /// Inserts videos from 2020 on with three tasks each, without triggers, for speed. One in a thousand has failed and has the word
-    /// "zebra". Needs two accounts: the second owns one in a thousand, the first all others. The oldest 5,000 are also streams, edge copies
-    /// and uploads to the chunk store. Ids sort by age, and before those of new rows.
+    /// Inserts videos from 2020 on with three tasks each, without triggers, for speed. The first 25 and one in a thousand have failed and
+    /// have the word "zebra". Needs two accounts: the second owns one in a thousand, the first all others. The oldest 5,000 are also
+    /// streams, edge copies and uploads to the chunk store. Ids sort by age, and before those of new rows.
     /// </summary>
     public static string Sql(int videos, int historyRows) =>
         $$"""
             set session_replication_role = replica;
             create function pg_temp.id(n int) returns uuid language sql immutable as 'select lpad(to_hex(n), 32, ''0'')::uuid';
             insert into videos (id, state, sequence, version, file_name, source_bytes, owner_id, visibility, created_at, updated_at)
-            select pg_temp.id(n), case when n % 1000 = 1 then 'FAILED' else 'READY' end, {{historyRows}}, 1, 'a.mp4', 1000,
+            select pg_temp.id(n), case when n % 1000 = 1 or n <= 25 then 'FAILED' else 'READY' end, {{historyRows}}, 1, 'a.mp4', 1000,
                 (select id from users where role = 'user' order by id offset (n % 1000 = 0)::int limit 1),
                 case when n % 10 = 0 then 'public' else 'unlisted' end, at, at
             from generate_series(1, {{videos}}) n, lateral (select timestamptz '2020-01-01' + n * interval '1 min' as at) age;

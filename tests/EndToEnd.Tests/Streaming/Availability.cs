@@ -22,14 +22,16 @@ public sealed class Availability(Platform platform)
             var (whole, tag) = await WholeAsync(url);
             Assert.True(whole.Length > 500_000, $"{whole.Length} bytes do not stay in flight");
 
+            using var served = await platform.Http.GetAsync(url, Ct);
+            var replica = served.Headers.GetValues("X-Served-By").Single().Split('/')[0]; // all requests for a track go to this one
             TaskCompletionSource killed = new(TaskCreationOptions.RunContinuationsAsynchronously);
             var inFlight = Enumerable.Range(0, Players).Select(_ => ReadOverAsync(url, tag, killed.Task)).ToList();
-            var victim = platform.Pid("streaming-api-1");
+            var victim = platform.Pid(replica);
             Process.GetProcessById(victim).Kill();
             killed.SetResult();
 
             // These requests continue until the replica is back.
-            var back = platform.HealthyAgainAsync("streaming-api-1", victim);
+            var back = platform.HealthyAgainAsync(replica, victim);
             var later = Enumerable
                 .Range(0, Players)
                 .Select(async _ =>
@@ -64,7 +66,7 @@ public sealed class Availability(Platform platform)
         var video = await platform.NewReadyAsync(await Library.ShortClipAsync());
         var unplayed = (await SegmentsAsync(await platform.NewReadyAsync(await Library.ShortClipAsync())))[^1];
         await GatewayCachesAsync(gatewayCaches);
-        // Several rounds, so that both replicas have cached the video.
+        // Several rounds, because playlists come from either replica.
         List<byte[]> played = [];
         for (var round = 0; round < 4; round++)
         {

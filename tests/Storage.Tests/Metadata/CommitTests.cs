@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Storage.Protocol;
 using Storage.Protocol.Chunks;
+using VideoPlatform.Data;
 
 namespace Storage.Tests.Metadata;
 
@@ -46,6 +47,26 @@ public sealed class CommitTests(Servers servers)
             (200, true, $"Chunk {chunk} committed to 3 nodes"),
             (again.Status, again["success"].GetBoolean(), again["message"].GetString())
         );
+    }
+
+    [Fact]
+    public async Task A_commit_that_waits_for_its_videos_lock_delays_no_other_video()
+    {
+        await using var host = await MetadataHost.StartAsync(servers, Ct);
+        var nodes = await host.AddNodesAsync(3);
+        var (locked, other) = (await host.CreateVideoAsync(), await host.CreateVideoAsync());
+        await using var connection = await host.Source.OpenConnectionAsync(Ct);
+        await connection.ExecuteAsync("begin; set local idle_in_transaction_session_timeout = 0", [], Ct);
+        await connection.ExecuteAsync("select from videos where id = $1 for no key update", [locked], Ct);
+        var waiting = host.StoreAsync(locked, _bytes, nodes);
+        const string Waits = "select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
+        await Poll.UntilAsync(() => host.Source.ScalarAsync<long>(Waits, [], Ct), count => count > 0, TimeSpan.FromSeconds(30), "the wait");
+
+        await host.StoreAsync(other, _bytes, nodes);
+
+        Assert.False(waiting.IsCompleted);
+        await connection.ExecuteAsync("commit", [], Ct);
+        await waiting;
     }
 
     [Fact]

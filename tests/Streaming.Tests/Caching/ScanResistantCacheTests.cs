@@ -31,6 +31,21 @@ public sealed class ScanResistantCacheTests
     }
 
     [Fact]
+    public void A_pass_over_keys_that_are_added_ahead_and_read_once_does_not_flush_a_hot_one()
+    {
+        var cache = Make(100);
+        cache.TryAdd("hot", "hot", 1);
+        Assert.True(cache.TryGet("hot", out _));
+        for (var i = 0; i < 10_000; i++)
+        {
+            cache.TryAdd($"cold{i}", "cold", 1, isAhead: true);
+            Assert.True(cache.TryGet($"cold{i}", out _));
+        }
+
+        Assert.True(cache.Contains("hot"));
+    }
+
+    [Fact]
     public void One_pass_over_cold_keys_does_not_flush_the_hot_ones()
     {
         var cache = Make(100);

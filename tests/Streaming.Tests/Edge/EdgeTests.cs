@@ -123,7 +123,7 @@ public sealed class EdgeTests(Stack stack) : IClassFixture<Stack>
     {
         await using var store = await ChunkStore.StartAsync(stack);
         var video = await stack.Library.ReadyAsync([.. Enumerable.Repeat(1000, 60)]);
-        var segments = new Queue<string>(video.Segments.Keys);
+        var segments = new Queue<string>(video.Segments.Keys.Reverse()); // backwards, so that none is read ahead
         var replica = await stack.StartReplicaAsync($"ChunkStore:MetadataUrl={store.MetadataUrl}", "Streaming:RecheckSeconds=1");
         using Readings readings = new(replica.Meters);
         async Task<double> NextFromAsync(string tier)
