@@ -3,6 +3,7 @@ using Lifecycle.Store.Edge;
 using Lifecycle.Store.Messaging;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Videos;
+using Microsoft.AspNetCore.Connections;
 using Storage.Protocol.Chunks;
 using Streaming.Api.Delivery;
 using Streaming.Api.Edge;
@@ -50,6 +51,7 @@ public static class StreamingApi
         builder.Services.AddLiveStreams();
 
         // 5. Connections.
+        builder.Services.AddSingleton<IMemoryPoolFactory<byte>, TransportMemory>();
         builder
             .Services.AddOptions<Microsoft.AspNetCore.Server.Kestrel.Core.KestrelServerOptions>()
             .Configure<IOptions<StreamingOptions>>(

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 using Microsoft.Win32.SafeHandles;
 
 namespace Streaming.Api.Segments;
@@ -10,9 +11,24 @@ public static class SegmentSender
     private const int Step = 256 * 1024;
 
     public static Task WriteAsync(HttpContext context, OpenSegment opened, long start, long length) =>
-        opened.Memory is { } memory ? WriteMemoryAsync(context, memory, start, length)
+        opened.Memory is { } large && length > Step ? AppendAsync(context, large.AsMemory((int)start, (int)length))
+        : opened.Memory is { } memory ? WriteMemoryAsync(context, memory, start, length)
         : opened.File is { } file ? WriteFileAsync(context, file, start, length)
         : WriteFetchAsync(context, opened.Fetch!, start, length);
+
+    /// <summary>Sends cached bytes from where they are. Copying them into the connection's buffers took a quarter of the time.</summary>
+    private static async Task AppendAsync(HttpContext context, Memory<byte> bytes)
+    {
+        // Kestrel allows a slow client time only for bytes that it has copied.
+        if (context.Features.Get<IHttpMinResponseDataRateFeature>() is { MinDataRate: { } rate } progress)
+        {
+            progress.MinDataRate = new(rate.BytesPerSecond, rate.GracePeriod + TimeSpan.FromSeconds(bytes.Length / rate.BytesPerSecond));
+        }
+
+        await context.Response.StartAsync(context.RequestAborted);
+        TransportMemory.Append(context.Response.BodyWriter, new CachedBytes(bytes));
+        await context.Response.BodyWriter.FlushAsync(context.RequestAborted);
+    }
 
     private static async Task WriteMemoryAsync(HttpContext context, byte[] bytes, long start, long length)
     {
@@ -76,5 +92,12 @@ public static class SegmentSender
         {
             context.Abort(); // the status is sent; after a broken connection the client resumes by Range
         }
+    }
+
+    private sealed class CachedBytes(Memory<byte> bytes) : IMemoryOwner<byte>
+    {
+        public Memory<byte> Memory => bytes;
+
+        public void Dispose() { }
     }
 }

@@ -212,6 +212,21 @@ public sealed class SegmentCacheTests(Stack stack) : IClassFixture<Stack>
         Assert.Equal([1, 1, 1, 0, 1, 0], Gets());
     }
 
+    /// <summary>Long ranges are sent from the cache's own memory. The next answer on the connection must not be written there.</summary>
+    [Fact]
+    public async Task Answers_that_follow_each_other_leave_a_cached_segment_unchanged()
+    {
+        var (video, key) = await SegmentAsync(900_000);
+        foreach (var (from, to) in ((int, int)[])[(0, 899_999), (0, 299_999), (5, 9), (300_001, 700_000), (0, 899_999), (0, 899_999)])
+        {
+            using var answer = await stack.Replica.GetAsync(Path(video), ("Range", $"bytes={from}-{to}"));
+            var bytes = await answer.Content.ReadAsByteArrayAsync();
+            Assert.Equal(video.Segments[Id][from..(to + 1)], bytes);
+        }
+
+        Assert.Equal(1, stack.Store.GetsOf(key));
+    }
+
     private async Task<(SeededVideo Video, string Key)> SegmentAsync(int bytes)
     {
         var video = await stack.Library.ReadyAsync(bytes);
