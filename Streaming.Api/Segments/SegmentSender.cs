@@ -16,7 +16,7 @@ public static class SegmentSender
         : opened.File is { } file ? WriteFileAsync(context, file, start, length)
         : WriteFetchAsync(context, opened.Fetch!, start, length);
 
-    /// <summary>Sends cached bytes from where they are. Copying them into the connection's buffers took a quarter of the time.</summary>
+    /// <summary>Sends cached bytes from where they are. With a copy into the connection's buffers, the rate is half.</summary>
     private static async Task AppendAsync(HttpContext context, Memory<byte> bytes)
     {
         // Kestrel allows a slow client time only for bytes that it has copied.
