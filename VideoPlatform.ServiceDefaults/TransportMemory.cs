@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 
 namespace VideoPlatform.ServiceDefaults;
 
@@ -20,6 +21,22 @@ public sealed class TransportMemory : MemoryPool<byte>, IMemoryPoolFactory<byte>
     public override int MaxBufferSize => Shared.MaxBufferSize;
 
     public MemoryPool<byte> Create(MemoryPoolOptions? options = null) => this;
+
+    /// <summary>Starts a response that has its Content-Length, and sends its body without a copy.</summary>
+    /// <param name="take">Returns the body once the response has started. It is disposed when it has been sent.</param>
+    public static async Task SendAsync(HttpResponse response, Func<IMemoryOwner<byte>> take, CancellationToken ct)
+    {
+        // Kestrel allows a slow client time only for bytes that it has copied.
+        if (response.HttpContext.Features.Get<IHttpMinResponseDataRateFeature>() is { MinDataRate: { } rate } progress)
+        {
+            var sending = TimeSpan.FromSeconds(response.ContentLength!.Value / rate.BytesPerSecond);
+            progress.MinDataRate = new(rate.BytesPerSecond, rate.GracePeriod + sending);
+        }
+
+        await response.StartAsync(ct);
+        Append(response.BodyWriter, take());
+        await response.BodyWriter.FlushAsync(ct);
+    }
 
     /// <summary>
     /// Appends filled memory to a response that has started. The response's pipe asks this pool for memory, and gets what is filled

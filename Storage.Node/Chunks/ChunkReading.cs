@@ -113,10 +113,7 @@ public sealed partial class ChunkReading(
             return Results.Empty;
         }
 
-        ChunkRoutes.RequireProgress(context, part.Length);
-        await response.StartAsync(ct);
-        TransportMemory.Append(response.BodyWriter, buffer.PassOn(part.Start, part.Length));
-        await response.BodyWriter.FlushAsync(ct);
+        await TransportMemory.SendAsync(response, () => buffer.PassOn(part.Start, part.Length), ct);
         return Results.Empty;
     }
 

@@ -61,8 +61,7 @@ public static class ChunkRoutes
         response.Headers["X-Chunk-Size"] = $"{entry.Length}";
     }
 
-    /// <param name="appended">Bytes of the response that Kestrel does not count, because it did not copy them.</param>
-    internal static void RequireProgress(HttpContext context, int appended = 0)
+    internal static void RequireProgress(HttpContext context)
     {
         if (context.Features.Get<IHttpMinRequestBodyDataRateFeature>() is { } request)
         {
@@ -71,7 +70,7 @@ public static class ChunkRoutes
 
         if (context.Features.Get<IHttpMinResponseDataRateFeature>() is { } response)
         {
-            response.MinDataRate = new(MinBytesPerSecond, _grace + TimeSpan.FromSeconds(appended / MinBytesPerSecond));
+            response.MinDataRate = new(MinBytesPerSecond, _grace);
         }
     }
 }

@@ -1,5 +1,4 @@
 using System.Buffers;
-using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 using Microsoft.Win32.SafeHandles;
 
 namespace Streaming.Api.Segments;
@@ -17,18 +16,8 @@ public static class SegmentSender
         : WriteFetchAsync(context, opened.Fetch!, start, length);
 
     /// <summary>Sends cached bytes from where they are. With a copy into the connection's buffers, the rate is half.</summary>
-    private static async Task AppendAsync(HttpContext context, Memory<byte> bytes)
-    {
-        // Kestrel allows a slow client time only for bytes that it has copied.
-        if (context.Features.Get<IHttpMinResponseDataRateFeature>() is { MinDataRate: { } rate } progress)
-        {
-            progress.MinDataRate = new(rate.BytesPerSecond, rate.GracePeriod + TimeSpan.FromSeconds(bytes.Length / rate.BytesPerSecond));
-        }
-
-        await context.Response.StartAsync(context.RequestAborted);
-        TransportMemory.Append(context.Response.BodyWriter, new CachedBytes(bytes));
-        await context.Response.BodyWriter.FlushAsync(context.RequestAborted);
-    }
+    private static Task AppendAsync(HttpContext context, Memory<byte> bytes) =>
+        TransportMemory.SendAsync(context.Response, () => new CachedBytes(bytes), context.RequestAborted);
 
     private static async Task WriteMemoryAsync(HttpContext context, byte[] bytes, long start, long length)
     {
