@@ -72,14 +72,12 @@ public sealed class ServedVideo
             + (places.Sum(place => (long)place.Count) * BytesPerChunk);
 
         // All are served as video/mp4: the contract requires video/*, and players ignore it.
-        ServedObject AddSegment(Track track, int? index, StoredObject stored) =>
-            _segments[$"{new SegmentId(catalogue.Version, track.Name, index)}"] = new(
-                stored with
-                {
-                    ContentType = "video/mp4",
-                },
-                edge is null ? null : new(edge, firsts[stored.Key])
-            );
+        ServedObject AddSegment(Track track, int? index, StoredObject stored)
+        {
+            ServedObject segment = new(stored with { ContentType = "video/mp4" }, edge is null ? null : new(edge, firsts[stored.Key]));
+            _segments.Add($"{new SegmentId(catalogue.Version, track.Name, index)}", segment);
+            return segment;
+        }
     }
 
     public ServedFrom From { get; }

@@ -43,6 +43,14 @@ public sealed class LargeTablesTests(Servers servers)
 
     private const string Old = "00000000-0000-0000-0000-000000000064";
 
+    /// <summary>The statements that look for copies which must leave the chunk store, by a part of their text.</summary>
+    private static readonly string[] _copyChecks =
+    [
+        "select e.video_id from edge_copies e join videos v",
+        "c.withdrawn_at is null and v.visibility = 'private'",
+        "(v.state = 'DELETED' or c.withdrawn_at is not null)",
+    ];
+
     private static readonly string[] _lists =
     [
         "videos",
@@ -111,7 +119,7 @@ public sealed class LargeTablesTests(Servers servers)
         await RunPassesAsync(store, host);
 
         var plans = log.All.Where(line => line.Contains("\"Query Text\"", StringComparison.Ordinal)).Select(Parse).ToList();
-        foreach (var part in (string[])["is_suspect", "with page as", "insert into task_runs", "DELETE FROM ONLY \"public\".\"tasks\""])
+        foreach (var part in (string[])[.. _copyChecks, "with page as", "insert into task_runs", "DELETE FROM ONLY \"public\".\"tasks\""])
         {
             Assert.Contains(plans, plan => plan.Statement.Contains(part, StringComparison.Ordinal));
         }
