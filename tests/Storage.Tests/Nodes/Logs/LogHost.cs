@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Security.Cryptography;
@@ -55,8 +56,8 @@ public sealed class LogHost : IAsyncDisposable
     /// <returns>The chunk, or <see langword="null"/> if it is not stored.</returns>
     public byte[]? Read(string id)
     {
-        var into = new byte[4 << 20];
-        return Log.Read(id, into) is { } entry ? into[..entry.Length] : null;
+        using var into = MemoryPool<byte>.Shared.Rent(Frame.MaxPayloadBytes);
+        return Log.Read(id, into.Memory.Span) is { } entry ? into.Memory[..entry.Length].ToArray() : null;
     }
 
     public static byte[] Bytes(int seed, int length)
