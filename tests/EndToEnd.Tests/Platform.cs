@@ -287,8 +287,8 @@ public sealed class Platform : IAsyncLifetime
             ("Accounts__AdminEmail", AdminEmail),
             ("Accounts__AdminPassword", AdminPassword),
             ("Worker__ScratchPath", Scratch),
-            ("Worker__Preset", Amount.IsFull ? "veryfast" : "superfast"),
-            ("Worker__LivePreset", Amount.IsFull ? "veryfast" : "superfast"),
+            ("Worker__Preset", "superfast"),
+            ("Worker__LivePreset", "superfast"),
             ("Worker__LivePixelsPerSecond", "20000000"), // set, because measuring it would start an extra process
             ("Cors__WriteOrigins__0", "https://example.com"),
             ("Cdn__PurgeUrl", Cdn.PurgeUrl.AbsoluteUri),

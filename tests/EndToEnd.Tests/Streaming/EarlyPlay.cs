@@ -11,9 +11,9 @@ namespace EndToEnd.Tests.Streaming;
 /// <summary>Plays a video while it is processed and the processes that do this are killed.</summary>
 public sealed class EarlyPlay(Platform platform)
 {
-    private static readonly TimeSpan _answersWithin = TimeSpan.FromMinutes(1);
+    private const int SourceSeconds = 120;
 
-    private static readonly int _seconds = Amount.Of(usual: 120, full: 480);
+    private static readonly TimeSpan _answersWithin = TimeSpan.FromMinutes(1);
 
     private static readonly int _kills = Amount.Of(usual: 6, full: 20);
 
@@ -28,16 +28,26 @@ public sealed class EarlyPlay(Platform platform)
             await Sources.ClipAsync(
                 "long",
                 "mp4",
-                Sources.Picture("25", _seconds, size: "1280x720"),
-                Sources.Sine(_seconds),
+                Sources.Picture("25", SourceSeconds, size: "854x480"),
+                Sources.Sine(SourceSeconds),
                 "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -b:v 500k -c:a aac"
             ),
             Ct
         );
+        for (var killed = 0; killed < _kills; )
+        {
+            killed += await PlayAsync(source, _kills - killed);
+        }
+    }
+
+    /// <summary>Uploads a video, and kills processes until it has been played.</summary>
+    /// <returns>The number of kills.</returns>
+    private async Task<int> PlayAsync(byte[] source, int maxKills)
+    {
         var video = await platform.Http.UploadAsync(source);
         var watching = WatchAsync(platform.ManifestOf(video));
         var killed = 0;
-        for (; killed < _kills && !watching.IsCompleted; killed++)
+        for (; killed < maxKills && !watching.IsCompleted; killed++)
         {
             var victim = _victims[Random.Shared.Next(_victims.Length)];
             TestContext.Current.TestOutputHelper?.WriteLine(victim);
@@ -56,6 +66,7 @@ public sealed class EarlyPlay(Platform platform)
         }
 
         await new CrashChecks(platform).CheckAsync(source, video);
+        return killed;
     }
 
     /// <summary>Loads every entry as soon as a playlist lists it, until all playlists have ended.</summary>
@@ -100,7 +111,7 @@ public sealed class EarlyPlay(Platform platform)
                 return !multivariant.Contains("early=1", StringComparison.Ordinal)
                     && playlists.Values.All(text => text.Contains("#EXT-X-PLAYLIST-TYPE:VOD", StringComparison.Ordinal));
             },
-            Timely.Within(_seconds),
+            Timely.Within(SourceSeconds),
             "the end of all playlists"
         );
         return loaded;
