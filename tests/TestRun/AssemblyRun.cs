@@ -25,7 +25,7 @@ internal enum Lane
 internal sealed record TestResult(string Name, double Seconds, string? Failure);
 
 /// <param name="BudgetSeconds">For the usual tests. Other lanes have six times as long.</param>
-/// <param name="SharesServers">Whether it uses the run's Postgres, RabbitMQ and S3, or starts platforms of its own.</param>
+/// <param name="SharesServers">Whether it uses the run's Postgres, RabbitMQ and S3.</param>
 internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesServers = true);
 
 /// <summary>Runs one test assembly in its own process. Writes its output to NAME.log and its results to NAME.xml.</summary>

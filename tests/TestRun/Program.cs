@@ -71,19 +71,20 @@ using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop)
 // Three assemblies at a time keep two cores busy. Many long tests broadcast or play in real time, and fail beside two other assemblies.
 var atATime = lane == Lane.Usual && names.Count == 0 ? 3 : 2;
 
-// The longest come first, so that all end together. Budgets are seconds on two cores, at least twice the usual duration.
+// Those that mostly wait come early, and those that keep both cores busy come last. Budgets are seconds on two cores, at least twice the
+// usual duration.
 TestAssembly[] assemblies =
 [
     new("EndToEnd.Tests", 1200, SharesServers: false),
     new("Worker.Tests", 600),
     new("Lifecycle.Tests", 700),
-    new("Storage.Tests", 450),
-    new("Media.Tests", 600),
-    new("Streaming.Tests", 300),
-    new("Live.Tests", 300),
     new("AppHost.Tests", 400, SharesServers: false),
+    new("Live.Tests", 300),
+    new("Storage.Tests", 450),
+    new("Media.Tests", 600, SharesServers: false),
+    new("Streaming.Tests", 300),
     new("Backup.Tests", 300),
-    new("Web.Tests", 100),
+    new("Web.Tests", 100, SharesServers: false),
 ];
 ConcurrentQueue<TestAssembly> waiting = new(
     assemblies.Where(assembly => lane != Lane.Containers || assembly.Name is "AppHost.Tests" or "Lifecycle.Tests")
@@ -92,6 +93,7 @@ ConcurrentQueue<AssemblyRun> runs = [];
 await using (Servers servers = new() { AsContainers = lane == Lane.Containers })
 {
     var started = servers.InitializeAsync().AsTask();
+    var sharing = waiting.Count(assembly => assembly.SharesServers);
     async Task RunWaitingAsync()
     {
         while (!stop.IsCancellationRequested && waiting.TryDequeue(out var assembly))
@@ -105,6 +107,10 @@ await using (Servers servers = new() { AsContainers = lane == Lane.Containers })
             await run.RunAsync(seed, names, assembly.SharesServers ? servers.Variables : [], stop.Token);
             runs.Enqueue(run);
             Console.WriteLine(run.Line);
+            if (assembly.SharesServers && Interlocked.Decrement(ref sharing) == 0)
+            {
+                await servers.DisposeAsync(); // takes seconds, in which the other assemblies go on
+            }
         }
     }
 

@@ -88,9 +88,9 @@ public sealed class Servers : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        if (_own is not null)
+        if (Interlocked.Exchange(ref _own, null) is { } own)
         {
-            await _own.DisposeAsync();
+            await own.DisposeAsync();
         }
         else
         {
