@@ -25,6 +25,8 @@ public sealed class Platform : IAsyncLifetime
     /// <summary>The largest upload. Small, so that a test can exceed it.</summary>
     public const int MaxBytes = 64 << 20;
 
+    public const string FaultsVariable = "FaultPoints__Directory";
+
     public const string AdminEmail = "admin@example.com";
 
     public const string AdminPassword = "the first admin's";
@@ -165,15 +167,7 @@ public sealed class Platform : IAsyncLifetime
     public static async Task<Guid> VideoIdAsync(HttpResponseMessage answer) => (await answer.JsonAsync()).GetProperty("videoId").GetGuid();
 
     /// <summary>Arms a fault point. The next process that reaches it does what <paramref name="action"/> says.</summary>
-    public void Arm(FaultPoint point, string action)
-    {
-        foreach (var old in Directory.GetFiles(Faults, $"{point}.*.hit"))
-        {
-            File.Delete(old); // left by a test that did not wait for it
-        }
-
-        FaultFile.Arm(Faults, point.ToString(), action);
-    }
+    public void Arm(FaultPoint point, string action) => FaultFile.Arm(Faults, point.ToString(), action);
 
     /// <summary>Waits until a process has reached an armed fault point.</summary>
     /// <returns>The process id.</returns>
@@ -220,6 +214,12 @@ public sealed class Platform : IAsyncLifetime
     {
         var pid = Pid(resource);
         await Signals.SendAsync("KILL", pid);
+        // A child process that lives on with the resource's output would delay the restart.
+        await Poll.UntilAsync(
+            () => Application.ResourceNotifications.TryGetCurrentState(resource, out var now) && now.Pid is { } next && next != pid,
+            Timely.Within(5),
+            $"the restart of {resource}"
+        );
         await HealthyAgainAsync(resource, pid);
     }
 
@@ -283,7 +283,7 @@ public sealed class Platform : IAsyncLifetime
     private (string Name, string Value)[] Settings() =>
         [
             ("DOTNET_ENVIRONMENT", "Development"),
-            ("FaultPoints__Directory", Faults),
+            (FaultsVariable, Faults),
             ("Accounts__AdminEmail", AdminEmail),
             ("Accounts__AdminPassword", AdminPassword),
             ("Worker__ScratchPath", Scratch),
@@ -295,6 +295,7 @@ public sealed class Platform : IAsyncLifetime
             ("Cdn__PurgeToken", ContentNetwork.Token),
             ("Videos__UndoHours", "0"), // tests check that a deletion leaves nothing
             ("Leases__Seconds", "5"), // short, so that the work of a killed process is soon claimed again
+            ("monitoring__healthCheckInterval", "5"), // otherwise a worker that an earlier test has restarted is missing for 30 s
             // The limits have their own tests. Here they would only interfere.
             ("ratelimit__requestsPerSecond", "10000"),
             ("ratelimit__burst", "10000"),
