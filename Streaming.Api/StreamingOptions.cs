@@ -36,4 +36,11 @@ public sealed class StreamingOptions
     /// </summary>
     [Range(1, 15)]
     public int RecheckSeconds { get; set; } = 10;
+
+    /// <summary>
+    /// Seconds that a read of a growing playlist may take, before the last one is shown instead. A request waits for two reads at most,
+    /// and the gateway gives up after 10 s.
+    /// </summary>
+    [Range(1, 30)]
+    public int PlaylistReadSeconds { get; set; } = 2;
 }

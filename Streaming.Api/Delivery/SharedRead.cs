@@ -4,11 +4,9 @@ namespace Streaming.Api.Delivery;
 /// Runs one read at a time. Each caller gets the result of a read that began after its call, so replicas that read the same database never
 /// show less than another has shown before. Callers that arrive during a read share the next one.
 /// </summary>
-public sealed class SharedRead<T>(TimeProvider time)
+/// <param name="within">The time limit of one read.</param>
+public sealed class SharedRead<T>(TimeSpan within, TimeProvider time)
 {
-    /// <summary>A request waits for two reads at most. Both end well before the gateway's timeout of 10 s.</summary>
-    private static readonly TimeSpan _within = TimeSpan.FromSeconds(2);
-
     private readonly Lock _gate = new();
     private TaskCompletionSource<T>? _next;
     private bool _reads;
@@ -64,7 +62,7 @@ public sealed class SharedRead<T>(TimeProvider time)
             var reading = ReadAsync(read);
             _last = reading;
             // Cancelling is not enough: Npgsql then waits for the server to confirm it, which a silent one never does.
-            return await reading.WaitAsync(_within, time);
+            return await reading.WaitAsync(within, time);
         }
         catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException or TimeoutException)
         {
@@ -79,8 +77,8 @@ public sealed class SharedRead<T>(TimeProvider time)
     /// <summary>Owns the token until the read has ended, so that a read that was given up is still cancelled.</summary>
     private async Task<T> ReadAsync(Func<CancellationToken, Task<T>> read)
     {
-        using CancellationTokenSource within = new(_within, time);
-        return await read(within.Token);
+        using CancellationTokenSource deadline = new(within, time);
+        return await read(deadline.Token);
     }
 
     /// <summary>Returns the callers for which a read begins now. Later ones wait for the next.</summary>

@@ -8,6 +8,7 @@ internal sealed record LiveReading(
     LiveCatalogue Catalogue,
     [FromKeyedServices(StoreRetries.Read)] ResiliencePipeline Retries,
     IOptions<StreamOptions> Streams,
+    IOptions<StreamingOptions> Streaming,
     LivePlaybackMetrics Metrics,
     TimeProvider Time,
     ILogger<LiveStream> Logger
@@ -31,7 +32,10 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
     /// </summary>
     private static readonly TimeSpan _freshFor = TimeSpan.FromSeconds(5);
 
-    private readonly SharedRead<Answer<LiveView>> _reads = new(reading.Time);
+    private readonly SharedRead<Answer<LiveView>> _reads = new(
+        TimeSpan.FromSeconds(reading.Streaming.Value.PlaylistReadSeconds),
+        reading.Time
+    );
     private volatile LiveView? _view;
     private long _asOf;
 

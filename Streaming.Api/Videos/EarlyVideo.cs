@@ -10,6 +10,7 @@ internal sealed partial class EarlyVideo(
     Guid id,
     VideoStore store,
     ResiliencePipeline retries,
+    TimeSpan readWithin,
     TimeProvider time,
     ILogger<EarlyVideo> logger
 )
@@ -17,7 +18,7 @@ internal sealed partial class EarlyVideo(
     /// <summary>How long segments need no new read. It notices private and deleted videos even without an event.</summary>
     private static readonly TimeSpan _recent = TimeSpan.FromSeconds(2);
 
-    private readonly SharedRead<VideoState?> _reads = new(time);
+    private readonly SharedRead<VideoState?> _reads = new(readWithin, time);
     private EarlyPosition _position = EarlyPosition.Nothing;
     private EarlyCatalogue _published = new();
     private volatile ServedVideo? _known;

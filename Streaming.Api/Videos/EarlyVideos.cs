@@ -15,6 +15,7 @@ public sealed class EarlyVideos(
     VideoStore store,
     [FromKeyedServices(StoreRetries.Read)] ResiliencePipeline retries,
     SegmentCache segments,
+    IOptions<StreamingOptions> options,
     TimeProvider time,
     ILoggerFactory loggers
 )
@@ -72,6 +73,8 @@ public sealed class EarlyVideos(
             _early.Clear(); // they can be read again from the database
         }
 
-        return _early.GetOrAdd(videoId, id => new(id, store, retries, time, _logger));
+        return _early.GetOrAdd(videoId, id =>
+            new(id, store, retries, TimeSpan.FromSeconds(options.Value.PlaylistReadSeconds), time, _logger)
+        );
     }
 }

@@ -189,7 +189,12 @@ public sealed class SegmentCacheTests(Stack stack) : IClassFixture<Stack>
             var bytes = video.Segments[id];
             var from = random.Next(bytes.Length);
             var to = random.Next(from, bytes.Length);
-            using var answer = await replica.GetAsync($"/stream/{video.Id}/segment/{id}", ("Range", $"bytes={from}-{to}"));
+            using var answer = await Poll.UntilAsync(
+                () => replica.GetAsync($"/stream/{video.Id}/segment/{id}", ("Range", $"bytes={from}-{to}")),
+                response => response.StatusCode != HttpStatusCode.ServiceUnavailable, // it waited too long for one of the three fetches
+                Timely.Within(10),
+                id
+            );
             Assert.Equal(HttpStatusCode.PartialContent, answer.StatusCode);
             Assert.Equal(bytes[from..(to + 1)], await answer.Content.ReadAsByteArrayAsync(ct));
         });

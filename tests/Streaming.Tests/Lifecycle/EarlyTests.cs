@@ -155,14 +155,20 @@ public sealed class EarlyTests(Stack stack) : IClassFixture<Stack>
         var (id, job, version) = await BeginAsync();
         await stack.Library.PublishEarlyAsync(job, version.Catalogue, "360p", 0, 1);
         await stack.Library.PublishEarlyAsync(job, version.Catalogue, "audio", 0, 1);
-        await PlayAsync(id, version);
+        var replica = await stack.StartReplicaAsync($"Streaming:PlaylistReadSeconds={new Api.StreamingOptions().PlaylistReadSeconds}");
+        string[] paths = [$"/stream/{id}/manifest/360p?early=1", $"/stream/{id}/segment/v1-360p-00000.m4s"];
+        foreach (var path in paths)
+        {
+            await Poll.UntilAsync(() => replica.StatusAsync(path), status => status == HttpStatusCode.OK, _seenWithin, path);
+        }
+
         TaskCompletionSource answers = new();
         stack.Database.Hold(answers.Task);
         try
         {
-            foreach (var path in (string[])["manifest/360p?early=1", "segment/v1-360p-00000.m4s"])
+            foreach (var path in paths)
             {
-                Assert.Equal(HttpStatusCode.OK, await stack.Replica.StatusAsync($"/stream/{id}/{path}").WaitAsync(_gatewayWaits, Ct));
+                Assert.Equal(HttpStatusCode.OK, await replica.StatusAsync(path).WaitAsync(_gatewayWaits, Ct));
             }
         }
         finally

@@ -7,7 +7,7 @@ public sealed class SharedReadTests
 {
     private const int Failed = -1;
 
-    private readonly SharedRead<int> _shared = new(TimeProvider.System);
+    private readonly SharedRead<int> _shared = new(TimeSpan.FromSeconds(2), TimeProvider.System);
 
     [Fact]
     public async Task A_read_that_ignores_its_cancellation_fails_once_and_no_other_begins_until_it_ends()

@@ -118,6 +118,7 @@ public sealed class Replica : IAsyncDisposable
             $"--ConnectionStrings:messaging={broker}",
             $"--ConnectionStrings:storage={storage}",
             "--Logging:LogLevel:Default=Error",
+            "--Streaming:PlaylistReadSeconds=20", // a busy machine must not look like a database that does not answer
             .. settings.Select(setting => "--" + setting),
         ]);
         await app.StartAsync();

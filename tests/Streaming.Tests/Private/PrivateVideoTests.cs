@@ -279,25 +279,29 @@ public sealed partial class PrivateVideoTests(Stack stack) : IClassFixture<Stack
         var video = await stack.Library.ReadyAsync(1000);
         await stack.Library.ShowAsync(video.Id, other, "private");
         var segment = $"{Path}/segment/v1-720p-00000.m4s?token={_key.Token(SigningPair.Claims(_video.Id))}";
-        Assert.Equal(HttpStatusCode.OK, await stack.Replica.StatusAsync(segment));
-        Assert.Equal(HttpStatusCode.NotFound, await stack.Replica.StatusAsync($"/stream/{video.Id}/manifest"));
+        var manifest = $"/stream/{video.Id}/manifest";
         await Poll.UntilAsync(
-            async () => // until the events have passed, and the video is cached
+            async () => // repeated, because an event that is still on its way drops a video from the cache
             {
+                await stack.Replica.StatusAsync(segment);
+                await stack.Replica.StatusAsync(manifest);
                 stack.Database.Cut();
                 try
                 {
-                    Assert.Equal(HttpStatusCode.OK, await stack.Replica.StatusAsync(segment));
-                    return await stack.Replica.StatusAsync($"/stream/{video.Id}/manifest?token={key.Token(SigningPair.Claims(video.Id))}");
+                    return (
+                        Cached: await stack.Replica.StatusAsync(segment),
+                        WithoutToken: await stack.Replica.StatusAsync(manifest),
+                        WithToken: await stack.Replica.StatusAsync($"{manifest}?token={key.Token(SigningPair.Claims(video.Id))}")
+                    );
                 }
                 finally
                 {
                     stack.Database.Mend();
                 }
             },
-            status => status == HttpStatusCode.ServiceUnavailable,
-            TimeSpan.FromSeconds(10),
-            "503"
+            seen => seen == (HttpStatusCode.OK, HttpStatusCode.NotFound, HttpStatusCode.ServiceUnavailable),
+            Timely.Within(10),
+            "the answers without the database"
         );
         key.Dispose();
     }
