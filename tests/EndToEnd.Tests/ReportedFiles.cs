@@ -33,7 +33,7 @@ public sealed partial class ReportedFiles(Platform platform)
         ["late-video.mkv"] = new(10, 200, "320x180") { IsHeard = true },
         ["layout-change.ts"] = new(12, 300, "320x180") { IsHeard = true, Tones = [(2, 440), (6, 660), (10, 440)] },
         ["mid-gop.ts"] = new(28, 500, "320x180"),
-        ["pf-gray.mp4"] = new(2, 0, "320x180") { Luma = (14, 228) },
+        ["pf-gray.mp4"] = new(2, 0, "320x180") { Luma = (41, 210) }, // blue and yellow. The file has them in full range, as 29 and 226
         ["rate-change.ts"] = new(8, 200, "320x180") { IsHeard = true, Tones = [(2, 440), (6, 660)] },
         ["raw-bgr24.avi"] = new(1, 10, "160x90") { Converted = "null" },
         ["res-change.ts"] = new(12, 300, "1280x720") { LastShape = "960:720:160:0" },
@@ -115,8 +115,8 @@ public sealed partial class ReportedFiles(Platform platform)
                     StringComparer.Ordinal
                 );
             Expect(
-                Math.Abs(levels["MIN"].Min() - luma.Black) <= 4 && Math.Abs(levels["MAX"].Max() - luma.White) <= 4,
-                $"luma from {levels["MIN"].Min()} to {levels["MAX"].Max()}"
+                Math.Abs(levels["LOW"].Min() - luma.Low) <= 4 && Math.Abs(levels["HIGH"].Max() - luma.High) <= 4,
+                $"luma from {levels["LOW"].Min()} to {levels["HIGH"].Max()}"
             );
         }
 
@@ -208,7 +208,7 @@ public sealed partial class ReportedFiles(Platform platform)
     )]
     private static partial Regex Fields();
 
-    [GeneratedRegex(@"signalstats\.Y(?<end>MIN|MAX)=(?<value>[0-9.]+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"signalstats\.Y(?<end>LOW|HIGH)=(?<value>[0-9.]+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Luma();
 
     [GeneratedRegex("PSNR .*average:(?<value>[0-9.]+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
@@ -238,7 +238,8 @@ public sealed partial class ReportedFiles(Platform platform)
         /// </summary>
         public int? InterlacedFrom { get; init; }
 
-        public (int Black, int White)? Luma { get; init; }
+        /// <summary>The 10th and 90th percentile. The extremes depend on the encoder's ringing.</summary>
+        public (int Low, int High)? Luma { get; init; }
 
         /// <summary>What <c>cropdetect</c> finds between the bars of the last two seconds.</summary>
         public string? LastShape { get; init; }

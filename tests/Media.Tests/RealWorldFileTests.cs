@@ -175,10 +175,10 @@ public sealed class RealWorldFileTests
     {
         var source = await Sources.ClipAsync(
             "gray",
-            "mp4",
+            "mkv",
             "color=black:s=160x120:r=5:d=1,format=gray,geq=lum='if(lt(X,80),16,235)'",
             "",
-            "-c:v libx264 -qp 0 -pix_fmt gray"
+            "-c:v ffv1 -pix_fmt gray -color_range tv"
         );
         var published = await Pipeline.RunAsync(source, Pipeline.Quick);
         var levels = await Tool.CheckedAsync(
