@@ -63,12 +63,14 @@ internal sealed partial class Repairs(
             var next = placement.IsCoded
                 ? await FragmentsAsync(placement, lost, left, ct)
                 : await ReplicasAsync(placement, lost, left, nodes, ct);
-            await faults.PassAsync(FaultPoint.ChunkCopied, ct);
             if (next is null)
             {
                 await placements.PostponeAsync(placement.ChunkId, _againAfter, ct);
+                return;
             }
-            else if (
+
+            await faults.PassAsync(FaultPoint.ChunkCopied, ct);
+            if (
                 !next.SequenceEqual(placement.Nodes)
                 && await placements.MoveAsync(placement, placement.Mode, next, placement.Fragments, TimeSpan.Zero, ct)
             )

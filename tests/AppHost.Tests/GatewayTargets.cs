@@ -208,7 +208,7 @@ public sealed partial class GatewayTargets(GatewayFixture gateway) : IClassFixtu
             context.Response.Headers["X-Accel-Expires"] = "600"; // cached, so that a wrong cache key gives a wrong answer
             return context.Response.WriteAsync($"{context.Request.Path}", Ct);
         };
-        var seed = Amount.IsFull ? Random.Shared.Next() : 1;
+        var seed = Amount.IsFull ? RunOrder.NewRandom().Next() : 1;
         Random random = new(seed);
         using Connection direct = new(gateway.Replica);
         using Connection through = new(gateway.Http.BaseAddress!);

@@ -310,6 +310,7 @@ public sealed class Jobs(Platform platform)
     /// <summary>Starts a job of many chunks: about ten seconds of work for two workers.</summary>
     private async Task<Guid> LongJobAsync(Account account)
     {
+        await Pool.IdleAsync(platform);
         var source = await Sources.ClipAsync(
             "long",
             "mp4",

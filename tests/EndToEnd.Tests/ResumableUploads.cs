@@ -46,7 +46,7 @@ public sealed class ResumableUploads(Platform platform) : IAsyncLifetime
         var uploads = files
             .Select((file, i) => UploadAsync(accounts[i % accounts.Length], i, file, () => Interlocked.Increment(ref stored)))
             .ToArray();
-        var random = Random.Shared;
+        var random = RunOrder.NewRandom();
         for (var kill = 0; kill < Kills; kill++)
         {
             // Each kill comes at a random moment of its third of all parts.

@@ -17,6 +17,7 @@ public sealed class WebhookCrashes(Platform platform)
     [Trait("Category", "Long")]
     public async Task Killed_while_it_sends_no_delivery_is_lost_and_a_second_one_has_the_first_one_s_id(FaultPoint point)
     {
+        await platform.Store.ExecuteAsync("delete from webhooks"); // a retry for an earlier test would reach the point first
         await using var receiver = await WebhookReceiver.StartAsync(Ct);
         using var account = await Account.NewAsync(platform);
         List<Guid> videos = [];

@@ -160,7 +160,7 @@ public sealed class VideoFieldsTests(SharedStore shared) : IClassFixture<SharedS
     public async Task Metadata_is_merged_as_the_RFC_says_and_a_repeated_patch_changes_nothing()
     {
         var id = await _store.UploadedAsync(_ownerId);
-        var seed = Amount.IsFull ? Random.Shared.Next() : 1;
+        var seed = Amount.IsFull ? RunOrder.NewRandom().Next() : 1;
         Random random = new(seed);
         JsonNode expected = new JsonObject();
         for (var i = 0; i < Amount.Of(usual: 50, full: 1000); i++)

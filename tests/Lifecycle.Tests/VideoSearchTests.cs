@@ -114,7 +114,7 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
     public async Task Every_word_of_a_text_and_every_beginning_of_a_word_finds_it()
     {
         string[] pieces = [.. "a B é ß Ω ж 7 0 1e5 हि न्दी 東 の กำ or OR - ' \" \\ :* | ( _ 😀".Split(' '), "e\u0301", "\u0301", " ", " "];
-        var seed = Amount.IsFull ? Random.Shared.Next() : 1;
+        var seed = Amount.IsFull ? RunOrder.NewRandom().Next() : 1;
         Random random = new(seed);
         List<(string Text, string Query)> searches = [];
         while (searches.Count < Amount.Of(usual: 2000, full: 50_000))

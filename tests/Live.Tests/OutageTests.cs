@@ -34,7 +34,12 @@ public sealed class OutageTests(LiveFixture live) : IClassFixture<LiveFixture>
     [Fact]
     public async Task Health_tells_the_real_state_of_each_part()
     {
-        var answer = await live.Host.GetAsync("/health");
+        var answer = await Poll.UntilAsync(
+            () => live.Host.GetAsync("/health"),
+            health => ((string[])["postgres", "broker", "storage", "workers"]).All(part => StateOf(health.Json, part) == "ok"),
+            StreamRows.Within,
+            "the parts to be ok"
+        );
         Assert.Equal((200, "application/json", "ok"), (answer.Status, answer.ContentType, answer.Json.GetProperty("status").GetString()));
         Assert.Equal(
             ["postgres", "broker", "storage", "ingest", "workers"],
@@ -42,16 +47,6 @@ public sealed class OutageTests(LiveFixture live) : IClassFixture<LiveFixture>
         );
         Assert.All(answer.Json.GetProperty("services").EnumerateArray(), service =>
             Assert.Matches(@"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\+00:00$", service.GetProperty("observedAt").GetString())
-        );
-        await Poll.UntilAsync(
-            async () => StateOf((await live.Host.GetAsync("/health")).Json, "broker"),
-            state => state == "ok",
-            StreamRows.Within,
-            "the broker to be ok"
-        );
-        Assert.Equal(
-            ("ok", "ok", "ok"),
-            (StateOf(answer.Json, "postgres"), StateOf(answer.Json, "storage"), StateOf(answer.Json, "workers"))
         );
 
         // The ingest is healthy while something listens at its port.

@@ -9,7 +9,7 @@ const string Help = """
     ./test [--full | --soak | --containers] [--seed N] [--coverage] [NAME ...]
 
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock. Includes long ones, but not those of --soak
-      --full     runs the long tests too, more than an hour
+      --full     runs the long tests too; less than an hour
       --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade; about an hour
       --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about 20 minutes
       --seed N   runs the classes in the order of an earlier run, which printed its seed at the start

@@ -46,7 +46,7 @@ public sealed class AppHostRun : IAsyncDisposable
                 "--Containers=false",
                 $"--DcpPublisher:ContainerRuntime={AbsentEngine()}",
                 "--Report:Off=true",
-                "--Restart:MaxDelaySeconds=2",
+                "--Restart:MaxDelaySeconds=1",
                 "--Gateway:RequestsPerSecond=100000",
                 "--Logging:LogLevel:Default=Warning",
                 "--Logging:LogLevel:VideoPlatform.AppHost.Resources=None",

@@ -3,19 +3,37 @@ using System.Net.Sockets;
 
 namespace Testing;
 
-/// <summary>Finds loopback ports for programs that cannot choose one themselves.</summary>
+/// <summary>
+/// Finds loopback ports for programs that cannot choose one themselves, or that stop and come back. They are below the range from which
+/// Linux assigns ports, so that no other test's socket gets one of them in the meantime.
+/// </summary>
 public static class FreePorts
 {
-    public static int Tcp()
-    {
-        using TcpListener listener = new(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
+    private const int First = 16_000;
+    private const int Count = 16_000;
 
-    public static int Udp()
+    /// <summary>Each process counts from its own place.</summary>
+    private static int _last = Random.Shared.Next(Count);
+
+    public static int Tcp() => Next(SocketType.Stream);
+
+    public static int Udp() => Next(SocketType.Dgram);
+
+    private static int Next(SocketType type)
     {
-        using UdpClient client = new(new IPEndPoint(IPAddress.Loopback, 0));
-        return ((IPEndPoint)client.Client.LocalEndPoint!).Port;
+        while (true)
+        {
+            var port = First + (Interlocked.Increment(ref _last) % Count);
+            using Socket socket = new(AddressFamily.InterNetwork, type, ProtocolType.Unspecified);
+            try
+            {
+                socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
+                return port;
+            }
+            catch (SocketException exception) when (exception.SocketErrorCode == SocketError.AddressAlreadyInUse)
+            {
+                // Another program has it.
+            }
+        }
     }
 }

@@ -16,13 +16,15 @@ public static class Poll
         var between = _between.First;
         while (true)
         {
+            // Decided before the check, so that a pause of this process is not blamed on what it waits for.
+            var isLast = Stopwatch.GetElapsedTime(started) > within;
             var seen = await look();
             if (accept(seen))
             {
                 return seen;
             }
 
-            if (Stopwatch.GetElapsedTime(started) > within)
+            if (isLast)
             {
                 throw new TimeoutException($"{what}: not within {within.TotalSeconds:0} s. Last seen: {seen}");
             }

@@ -11,6 +11,9 @@ public static class RunOrder
 
     public static string? Seed { get; } = Environment.GetEnvironmentVariable(SeedVariable);
 
+    /// <summary>For choices that <c>./test --seed</c> should repeat.</summary>
+    public static Random NewRandom() => int.TryParse(Seed, out var seed) ? new(seed) : new();
+
     /// <summary>Two items keep their order when others are left out, so that a part of a run can be repeated.</summary>
     public static IReadOnlyCollection<T> Shuffle<T>(IEnumerable<T> items, Func<T, string> nameOf, string? seed) =>
         [.. items.OrderBy(item => BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes($"{seed} {nameOf(item)}"))))];

@@ -53,6 +53,9 @@ public sealed class AccessibilityTests(Platform platform)
             $"/videos/{video}?tab=json",
             $"/live/{(await TestStream.ProvisionedAsync(platform, account)).Id}"
         );
+        await visitor.PressAsync("Cancel the stream"); // it would hold a worker during the next test
+        await visitor.ConfirmAsync();
+        await Pool.IdleAsync(platform);
         Assert.True(findings.Count == 0, string.Join('\n', findings));
 
         async Task CheckAsync(IPage page, params string[] paths)

@@ -14,6 +14,7 @@ public sealed class LiveStreamTests(Platform platform)
     {
         using var account = await Account.NewAsync(platform);
         await using var owner = await Visitor.OpenAsync(platform, account, device);
+        await using var stranger = await Visitor.OpenAsync(platform, device: device);
         var page = owner.Page;
         await page.GotoAsync("/live");
         await owner.TypeAsync(page.Locator("[name=title]"), "Friday's talk");
@@ -24,7 +25,6 @@ public sealed class LiveStreamTests(Platform platform)
         var key = page.GetByLabel("Stream key");
         Assert.Equal("password", await key.GetAttributeAsync("type"));
         var push = $"{await page.GetByLabel("Server", new() { Exact = true }).InputValueAsync()}/{await key.InputValueAsync()}";
-        await using var stranger = await Visitor.OpenAsync(platform, device: device);
         await stranger.Page.GotoAsync(page.Url);
         await Assertions.Expect(stranger.Page.GetByText("Nothing is on air")).ToBeVisibleAsync();
 

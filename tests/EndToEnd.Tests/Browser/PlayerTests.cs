@@ -72,19 +72,16 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
     [Fact]
     public async Task A_video_is_shown_while_it_is_processed_and_keeps_its_position_when_it_is_ready()
     {
+        await Pool.IdleAsync(platform);
         platform.Arm(FaultPoint.TaskFinalize, "stop");
         var video = await _owner.Http.UploadAsync(await SourceAsync());
         await Page.GotoAsync($"/watch/{video}");
-        var worker = await platform.HitAsync(FaultPoint.TaskFinalize);
-        try
+        await platform.HitAsync(FaultPoint.TaskFinalize);
+        await using (await StoppedProcesses.StopAsync(platform)) // the other worker would take over after a lease
         {
             await _visitor.VideoAsync("video.src.includes('early=1') && video.duration > 39 && video.duration < 41");
             await Page.Keyboard.PressAsync("l");
             await _visitor.VideoAsync("video.currentTime >= 10 && !video.seeking");
-        }
-        finally
-        {
-            await Signals.SendAsync("CONT", worker);
         }
 
         await _visitor.VideoAsync("!video.src.includes('early=1') && video.readyState > 0 && video.currentTime >= 10");
@@ -211,7 +208,8 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
     public async Task A_job_is_paused_resumed_and_cancelled_on_the_video_s_page(Device device)
     {
         await UseAsync(device);
-        platform.Arm(FaultPoint.TaskPlan, "delay 20"); // of the file that is ordered here
+        await Pool.IdleAsync(platform);
+        await using var workers = await StoppedProcesses.StopAsync(platform); // so that the job does not finish first
         await Page.GotoAsync($"/videos/{_video}?tab=jobs");
         await _visitor.PressAsync("Make it");
         await _visitor.PressAsync("Pause");

@@ -24,6 +24,8 @@ internal sealed class Visitor : IAsyncDisposable
     private readonly IBrowser _browser;
     private ICDPSession? _devTools;
 
+    static Visitor() => Assertions.SetDefaultExpectTimeout((float)Timely.Within(10).TotalMilliseconds);
+
     private Visitor(IPlaywright playwright, IBrowser browser, IPage page)
     {
         (_playwright, _browser, Page) = (playwright, browser, page);

@@ -17,7 +17,9 @@ public sealed class HungNode(Platform platform)
             Sources.Sine(40),
             "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -c:a aac"
         );
+        await Pool.IdleAsync(platform);
         var (_, usual) = await DistributeAsync(source);
+        await Pool.IdleAsync(platform);
         await using var node = await StoppedProcesses.StopAsync(platform, "storage-node-1");
 
         // Immediately, while the node is still listed as healthy. Once it is known to be down, it gets no requests.

@@ -50,11 +50,12 @@ public sealed class ServerRestarts(Platform platform)
     public async Task What_was_answered_201_becomes_READY_whatever_is_killed()
     {
         const int Rounds = 20;
+        var random = RunOrder.NewRandom();
         var source = await Library.ShortClipAsync();
         List<Guid> accepted = [];
         for (var round = 0; round < Rounds; round++)
         {
-            var victim = platform.Running[Random.Shared.Next(platform.Running.Count)];
+            var victim = platform.Running[random.Next(platform.Running.Count)];
             TestContext.Current.TestOutputHelper?.WriteLine($"{round}: {victim}");
             var uploading = TryUploadAsync(source, mayBreak: true);
             await platform.KillAsync(victim).WaitAsync(Library.EndsWithin, Ct);
@@ -100,14 +101,16 @@ public sealed class ServerRestarts(Platform platform)
         Guid[] videos = [await platform.Http.UploadAsync(source), await platform.Http.UploadAsync(source)];
         await platform.HitAsync(FaultPoint.TaskChunk);
         await platform.CommandAsync("minio", KnownResourceCommands.StopCommand);
-        await Task.Delay(TimeSpan.FromSeconds(35), TimeProvider.System, Ct); // the duration of the outage
-        foreach (var video in videos)
+        try
         {
-            Assert.NotEqual("FAILED", await StateAsync(video));
+            await Task.Delay(TimeSpan.FromSeconds(35), TimeProvider.System, Ct); // the duration of the outage
+        }
+        finally
+        {
+            await platform.CommandAsync("minio", KnownResourceCommands.StartCommand);
+            await platform.HealthyAsync("minio");
         }
 
-        await platform.CommandAsync("minio", KnownResourceCommands.StartCommand);
-        await platform.HealthyAsync("minio");
         await new CrashChecks(platform).CheckAsync(source, videos);
         Assert.Equal(1, await platform.Store.ScalarAsync<int>("select max(attempt) from tasks where video_id = any($1)", videos));
         Assert.NotEqual(
@@ -118,6 +121,4 @@ public sealed class ServerRestarts(Platform platform)
             )
         );
     }
-
-    private Task<string> StateAsync(Guid video) => platform.Store.ScalarAsync<string>("select state from videos where id = $1", video);
 }

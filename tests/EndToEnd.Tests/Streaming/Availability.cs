@@ -96,6 +96,7 @@ public sealed class Availability(Platform platform)
                 await platform.HealthyAsync(store);
             }
 
+            platform.Store.Database.Source.Clear(); // its pooled connections are broken
             await GatewayCachesAsync(true);
         }
     }

@@ -19,6 +19,8 @@ public sealed class EarlyPlay(Platform platform)
 
     private static readonly string[] _victims = [.. Platform.Workers, "streaming-api-1", "streaming-api-2", "gateway"];
 
+    private readonly Random _random = RunOrder.NewRandom();
+
     [Fact]
     [Trait("Category", "Long")]
     public async Task Every_entry_that_was_ever_listed_can_be_loaded_and_is_in_the_finished_version()
@@ -49,7 +51,7 @@ public sealed class EarlyPlay(Platform platform)
         var killed = 0;
         for (; killed < maxKills && !watching.IsCompleted; killed++)
         {
-            var victim = _victims[Random.Shared.Next(_victims.Length)];
+            var victim = _victims[_random.Next(_victims.Length)];
             TestContext.Current.TestOutputHelper?.WriteLine(victim);
             await platform.KillAsync(victim).WaitAsync(Library.EndsWithin, Ct);
         }

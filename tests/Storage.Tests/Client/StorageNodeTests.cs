@@ -9,7 +9,7 @@ public sealed class StorageNodeTests
     [Fact]
     public async Task A_video_on_storage_nodes_plays_on_when_one_of_them_is_stopped()
     {
-        await using var platform = await TestPlatform.StartAsync(new ScaledTime(10));
+        await using var platform = await TestPlatform.StartAsync(new ScaledTime(10), TestPlatform.Buffered);
         var videoId = await platform.AddVideoAsync();
         await using NodeHost first = new(),
             second = new(),

@@ -12,9 +12,6 @@ public sealed class SurvivalTests
 {
     private static readonly TimeSpan _soon = TimeSpan.FromSeconds(40);
 
-    /// <summary>Playback starts with three chunks. One lasts only a second here, and a busy machine can stall for longer.</summary>
-    private static readonly string[] _buffered = ["--SmartClient:StartAtSeconds=25", "--SmartClient:RefillBelowSeconds=25"];
-
     [Theory]
     [InlineData("killed")]
     [InlineData("hung")]
@@ -22,7 +19,7 @@ public sealed class SurvivalTests
     [InlineData("corrupt")]
     public async Task A_node_that_breaks_in_the_middle_stops_no_playback(string fault)
     {
-        await using var platform = await TestPlatform.StartAsync(new ScaledTime(10), _buffered);
+        await using var platform = await TestPlatform.StartAsync(new ScaledTime(10), TestPlatform.Buffered);
         var videoId = await platform.AddVideoAsync();
         var (playing, played) = Play(platform, videoId);
         await Poll.UntilAsync(() => Reading(platform)?.PositionSeconds > 12, _soon, "it plays");
@@ -129,7 +126,7 @@ public sealed class SurvivalTests
     [Fact]
     public async Task Coded_chunks_play_with_two_fragments_lost()
     {
-        await using var platform = await TestPlatform.StartAsync(new ScaledTime(10), _buffered);
+        await using var platform = await TestPlatform.StartAsync(new ScaledTime(10), TestPlatform.Buffered);
         var videoId = await platform.AddVideoAsync();
         platform.Change(videoId, manifest => manifest with { Chunks = [.. manifest.Chunks.Select(chunk => Coded(platform, chunk))] });
         var (playing, played) = Play(platform, videoId);

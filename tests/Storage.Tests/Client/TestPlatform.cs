@@ -31,6 +31,9 @@ internal sealed class TestPlatform : IAsyncDisposable
     /// <summary>Whether the metadata service answers every request with 503.</summary>
     public bool IsMetadataDown { get; set; }
 
+    /// <summary>Playback starts with three chunks. At ten times the speed one lasts a second, and a busy machine stalls longer.</summary>
+    public static string[] Buffered => ["--SmartClient:StartAtSeconds=25", "--SmartClient:RefillBelowSeconds=25"];
+
     public static async Task<TestPlatform> StartAsync(TimeProvider? time = null, params string[] settings)
     {
         var metadata = LocalServer.Create();

@@ -87,7 +87,7 @@ public sealed class CommitTests(Servers servers)
         Assert.Equal(before, await host.DumpAsync());
 
         nodes[2].Chunks[chunk] = _bytes;
-        var committed = await host.PostAsync($"/chunk/{chunk}/commit", body);
+        var committed = await host.CommitAsync(chunk, body);
         Assert.True(committed["success"].GetBoolean());
         Assert.Equal([nodes[0].Url, nodes[2].Url], committed["committed_nodes"].EnumerateArray().Select(url => url.GetString()));
     }
@@ -135,8 +135,8 @@ public sealed class CommitTests(Servers servers)
             }
 
             var answers = await Task.WhenAll(
-                CommitAsync(first, chunk, MetadataHost.Commit(video, _bytes, nodes[..3].Select(node => node.Url), sequence)),
-                CommitAsync(second, chunk, MetadataHost.Commit(video, _others, nodes[2..].Select(node => node.Url), sequence))
+                first.CommitAsync(chunk, MetadataHost.Commit(video, _bytes, nodes[..3].Select(node => node.Url), sequence)),
+                second.CommitAsync(chunk, MetadataHost.Commit(video, _others, nodes[2..].Select(node => node.Url), sequence))
             );
             Assert.Equal([200, 409], answers.Select(answer => answer.Status).Order());
             var winner = answers[0].Status == 200 ? _bytes : _others;
@@ -147,21 +147,6 @@ public sealed class CommitTests(Servers servers)
                     .Single(entry => entry.GetProperty("chunk_id").GetString() == chunk);
                 Assert.Equal(Checksum.InJson(Checksum.HexOf(winner)), entry.GetProperty("checksum").GetString());
             }
-        }
-    }
-
-    /// <summary>Repeats a commit, as a client does, while too few nodes confirm in time that they hold the chunk.</summary>
-    private static async Task<Answer> CommitAsync(MetadataHost host, string chunk, object commit)
-    {
-        while (true)
-        {
-            var answer = await host.PostAsync($"/chunk/{chunk}/commit", commit);
-            if (answer.Status != 200 || answer["success"].GetBoolean())
-            {
-                return answer;
-            }
-
-            Assert.StartsWith("Failed to reach consensus", answer["message"].GetString(), StringComparison.Ordinal);
         }
     }
 
@@ -178,9 +163,7 @@ public sealed class CommitTests(Servers servers)
         }
 
         var answers = await Task.WhenAll(
-            Enumerable
-                .Range(0, 8)
-                .Select(_ => host.PostAsync($"/chunk/{chunk}/commit", MetadataHost.Commit(video, _bytes, nodes.Select(node => node.Url))))
+            Enumerable.Range(0, 8).Select(_ => host.CommitAsync(chunk, MetadataHost.Commit(video, _bytes, nodes.Select(node => node.Url))))
         );
         Assert.All(answers, answer => Assert.True(answer.Status == 200 && answer["success"].GetBoolean(), answer.ToString()));
         Assert.Equal([1L], await host.QueryAsync("select count(*) from chunk_placements", row => row.GetInt64(0)));
@@ -215,7 +198,7 @@ public sealed class CommitTests(Servers servers)
         Assert.Contains((await host.GetAsync($"/consensus/{chunk}"))["phase"].GetString(), (string[])["prepare", "accept"]);
 
         nodes[0].RefusesConsensus = false; // one may stay unavailable
-        var committed = await host.PostAsync($"/chunk/{chunk}/commit", body);
+        var committed = await host.CommitAsync(chunk, body);
         Assert.True(committed["success"].GetBoolean());
     }
 
@@ -257,8 +240,8 @@ public sealed class CommitTests(Servers servers)
             MetadataHost.Commit(video, _bytes, [nodes[0].Url, localhost, nodes[2].Url])
         );
         Assert.False(refused["success"].GetBoolean());
-        var committed = await host.PostAsync(
-            $"/chunk/{chunk}/commit",
+        var committed = await host.CommitAsync(
+            chunk,
             MetadataHost.Commit(video, _bytes, [localhost, "http://storage-node-2:8081", "http://127.0.0.1:1"])
         );
         Assert.True(committed["success"].GetBoolean(), committed.ToString());
@@ -282,7 +265,7 @@ public sealed class CommitTests(Servers servers)
         var video = await host.CreateVideoAsync();
         var coded = CodedChunk.Of(video, [.. Enumerable.Range(0, 1000).Select(i => (byte)i)]);
         coded.StoreOn(nodes);
-        var committed = await host.PostAsync($"/chunk/{coded.Id}/commit", coded.Commit(nodes));
+        var committed = await host.CommitAsync(coded.Id, coded.Commit(nodes));
         Assert.True(committed["success"].GetBoolean(), committed.ToString());
         Assert.Equal(5, committed["committed_nodes"].GetArrayLength());
 

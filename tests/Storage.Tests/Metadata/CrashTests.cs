@@ -17,7 +17,7 @@ public sealed class CrashTests(Servers servers)
     {
         await using var host = await MetadataHost.StartAsync(servers, Ct);
         var (chunk, video, nodes) = await CrashInCommitAsync(host, point);
-        var committed = await host.PostAsync($"/chunk/{chunk}/commit", MetadataHost.Commit(video, _bytes, nodes.Select(node => node.Url)));
+        var committed = await host.CommitAsync(chunk, MetadataHost.Commit(video, _bytes, nodes.Select(node => node.Url)));
         Assert.True(committed.Status == 200 && committed["success"].GetBoolean(), committed.ToString());
         Assert.Equal(3, (await host.GetAsync($"/manifest/{video}"))["chunks"][0].GetProperty("replicas").GetArrayLength());
     }
@@ -94,13 +94,15 @@ public sealed class CrashTests(Servers servers)
         }
 
         await using var killed = await ServiceProcess.StartAsync(host.Database, point);
-        await Assert.ThrowsAnyAsync<HttpRequestException>(() =>
-            killed.Http.PostAsJsonAsync(
-                $"/chunk/{chunk}/commit",
-                MetadataHost.Commit(video, _bytes, nodes.Select(node => node.Url), sequence),
-                Ct
-            )
-        );
+        var commit = MetadataHost.Commit(video, _bytes, nodes.Select(node => node.Url), sequence);
+        // Repeated, because the first request of a new process can give up on the nodes before it reaches the point.
+        await Assert.ThrowsAnyAsync<HttpRequestException>(async () =>
+        {
+            for (var tries = 0; tries < 5; tries++)
+            {
+                using var answer = await killed.Http.PostAsJsonAsync($"/chunk/{chunk}/commit", commit, Ct);
+            }
+        });
         await killed.UntilKilledAsync();
         return (chunk, video, nodes);
     }

@@ -137,6 +137,18 @@ internal sealed class MetadataHost : IAsyncDisposable
             fragments_metadata = (object?)null,
         };
 
+    /// <summary>Repeats a commit, as clients do, while too few nodes answer in time.</summary>
+    public Task<Answer> CommitAsync(string chunk, object commit) =>
+        Poll.UntilAsync(
+            () => PostAsync($"/chunk/{chunk}/commit", commit),
+            answer =>
+                answer.Status != 200
+                || answer["success"].GetBoolean()
+                || !answer["message"].GetString()!.StartsWith("Failed to reach consensus", StringComparison.Ordinal),
+            Timely.Within(20),
+            "the commit"
+        );
+
     /// <summary>Stores a chunk on these nodes and commits it.</summary>
     public async Task<string> StoreAsync(string videoId, byte[] bytes, TestNode[] nodes, int sequence = 0)
     {
@@ -146,13 +158,7 @@ internal sealed class MetadataHost : IAsyncDisposable
             node.Chunks[chunk] = bytes;
         }
 
-        // Repeated as clients do, if a node has answered too late.
-        var committed = await Poll.UntilAsync(
-            () => PostAsync($"/chunk/{chunk}/commit", Commit(videoId, bytes, nodes.Select(node => node.Url), sequence)),
-            answer => answer.Status != 200 || answer["success"].GetBoolean(),
-            TimeSpan.FromSeconds(30),
-            "the commit"
-        );
+        var committed = await CommitAsync(chunk, Commit(videoId, bytes, nodes.Select(node => node.Url), sequence));
         Assert.True(committed.Status == 200 && committed["success"].GetBoolean(), committed.ToString());
         return chunk;
     }

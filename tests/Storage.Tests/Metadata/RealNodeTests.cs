@@ -20,7 +20,7 @@ public sealed class RealNodeTests(Servers servers)
             byte[] bytes = [.. Enumerable.Range(0, 50_000).Select(i => (byte)(i * (sequence + 3)))];
             var chunk = ChunkNames.Chunk(Guid.Parse(video), sequence);
             await Task.WhenAll(nodes.Urls.Take(3).Select(url => PutAsync(host, url, chunk, bytes)));
-            var committed = await host.PostAsync($"/chunk/{chunk}/commit", MetadataHost.Commit(video, bytes, nodes.Urls.Take(3), sequence));
+            var committed = await host.CommitAsync(chunk, MetadataHost.Commit(video, bytes, nodes.Urls.Take(3), sequence));
             Assert.True(committed["success"].GetBoolean(), committed.ToString());
             objects[chunk] = bytes;
         }
@@ -50,9 +50,7 @@ public sealed class RealNodeTests(Servers servers)
         byte[] chosen = [1, 2, 3],
             other = [4, 5, 6];
         await Task.WhenAll(nodes.Urls.Select(url => PutAsync(host, url, chunk, chosen)));
-        Assert.True(
-            (await host.PostAsync($"/chunk/{chunk}/commit", MetadataHost.Commit(video, chosen, nodes.Urls)))["success"].GetBoolean()
-        );
+        Assert.True((await host.CommitAsync(chunk, MetadataHost.Commit(video, chosen, nodes.Urls)))["success"].GetBoolean());
         await host.ExecuteAsync("delete from chunk_placements");
         await host.ExecuteAsync("delete from chunk_decisions");
 
@@ -85,9 +83,7 @@ public sealed class RealNodeTests(Servers servers)
         Random.Shared.NextBytes(bytes);
         var chunk = ChunkNames.Chunk(Guid.Parse(video), 0);
         await Task.WhenAll(nodes.Urls.Take(3).Select(url => PutAsync(host, url, chunk, bytes)));
-        Assert.True(
-            (await host.PostAsync($"/chunk/{chunk}/commit", MetadataHost.Commit(video, bytes, nodes.Urls.Take(3))))["success"].GetBoolean()
-        );
+        Assert.True((await host.CommitAsync(chunk, MetadataHost.Commit(video, bytes, nodes.Urls.Take(3))))["success"].GetBoolean());
         await host.SendAsync(HttpMethod.Patch, $"/video/{video}/status", new { status = "active" });
 
         await host.UntilStoredAsync(chunk, "erasure_coding");

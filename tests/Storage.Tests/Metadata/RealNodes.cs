@@ -39,7 +39,7 @@ internal sealed class RealNodes : IAsyncDisposable
     public async Task StartAsync(int index)
     {
         var node = StorageNode.Build([
-            $"--urls={_urls[index] ?? "http://127.0.0.1:0"}",
+            $"--urls={_urls[index] ?? $"http://127.0.0.1:{FreePorts.Tcp()}"}",
             "--environment=Development",
             "--Logging:LogLevel:Default=None",
             $"--DATA_DIR={FolderOf(index)}",

@@ -43,7 +43,7 @@ public sealed class RepairTests(Servers servers)
         var chunk = await host.StoreAsync(video, bytes, nodes[..3]);
         var coded = CodedChunk.Of(video, [.. Enumerable.Range(0, 5000).Select(i => (byte)(i * 7))], sequence: 1);
         coded.StoreOn(nodes);
-        Assert.True((await host.PostAsync($"/chunk/{coded.Id}/commit", coded.Commit(nodes)))["success"].GetBoolean());
+        Assert.True((await host.CommitAsync(coded.Id, coded.Commit(nodes)))["success"].GetBoolean());
         Assert.Equal(404, (await host.PostAsync("/nodes/nobody/decommission")).Status);
 
         var id = nodes[0].Id;
@@ -109,7 +109,7 @@ public sealed class RepairTests(Servers servers)
         var video = await host.CreateVideoAsync();
         var coded = CodedChunk.Of(video, [.. Enumerable.Range(0, 5000).Select(i => (byte)(i * 7))]);
         coded.StoreOn(nodes);
-        Assert.True((await host.PostAsync($"/chunk/{coded.Id}/commit", coded.Commit(nodes)))["success"].GetBoolean());
+        Assert.True((await host.CommitAsync(coded.Id, coded.Commit(nodes)))["success"].GetBoolean());
 
         nodes[3].Chunks.Clear();
         await Poll.UntilAsync(() => nodes[3].Chunks.ContainsKey(ChunkNames.Fragment(coded.Id, 3)), _withinAMinute, "the deleted fragment");
@@ -152,7 +152,7 @@ public sealed class RepairTests(Servers servers)
         nodes[3].Chunks[chunk] = [1]; // left there by a hedged write
         var coded = CodedChunk.Of(video, new byte[100], sequence: 1);
         coded.StoreOn(nodes);
-        Assert.True((await host.PostAsync($"/chunk/{coded.Id}/commit", coded.Commit(nodes)))["success"].GetBoolean());
+        Assert.True((await host.CommitAsync(coded.Id, coded.Commit(nodes)))["success"].GetBoolean());
         var other = await host.StoreAsync(kept, [2], nodes[..3]);
 
         await nodes[0].StopAsync();

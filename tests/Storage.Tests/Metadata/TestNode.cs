@@ -22,7 +22,7 @@ internal sealed class TestNode(string id, bool isNative = true, string? credenti
 
     public string Id => id;
 
-    public string Url { get; private set; } = "";
+    public string Url { get; } = $"http://127.0.0.1:{FreePorts.Tcp()}";
 
     public ConcurrentDictionary<string, byte[]> Chunks { get; } = new(StringComparer.Ordinal);
 
@@ -43,10 +43,7 @@ internal sealed class TestNode(string id, bool isNative = true, string? credenti
         _app = LocalServer.Create(builder =>
         {
             builder.WebHost.ConfigureKestrel(kestrel => kestrel.Limits.MaxRequestBodySize = ChunkLimits.MaxBytes);
-            if (Url.Length > 0)
-            {
-                builder.WebHost.UseUrls(Url); // the same address as before
-            }
+            builder.WebHost.UseUrls(Url);
         });
         _app.MapMethods("/ping", ["GET", "HEAD"], context =>
         {
@@ -74,7 +71,6 @@ internal sealed class TestNode(string id, bool isNative = true, string? credenti
         }
 
         await _app.StartAsync();
-        Url = _app.Urls.Single();
         return this;
     }
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 
@@ -22,7 +21,7 @@ internal sealed class Ingest : IAsyncDisposable
             worker_processes 1;
             daemon off;
             pid {{_folder}}/nginx.pid;
-            error_log {{_folder}}/error.log;
+            error_log {{_folder}}/error.log info;
             events { worker_connections 64; }
             rtmp { access_log off; server { listen 127.0.0.1:{{port}}; application live {
               live on; idle_streams on; publish_notify on; drop_idle_publisher 10s; } } }
@@ -61,15 +60,14 @@ internal sealed class Ingest : IAsyncDisposable
 
     public string UrlOf(string name) => $"rtmp://127.0.0.1:{Port}/live/{name}";
 
-    /// <summary>Waits until a worker is connected. It would receive an earlier broadcast only from the next key frame.</summary>
-    public Task UntilPlayedAsync(TimeSpan within) => Poll.UntilAsync(() => HasPlayer(), within, "a worker at the ingest");
-
-    private bool HasPlayer() =>
-        File.ReadLines("/proc/net/tcp")
-            .Any(line =>
-                line.Contains(string.Create(CultureInfo.InvariantCulture, $" 0100007F:{Port:X4} 0100007F:"), StringComparison.Ordinal)
-                && line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[3] == "01"
-            );
+    /// <summary>Waits until a worker has asked for a stream. It would receive an earlier broadcast only from the next key frame.</summary>
+    public Task UntilPlayedAsync(TimeSpan within) =>
+        Poll.UntilAsync(
+            () => File.ReadAllTextAsync(Path.Combine(_folder, "error.log"), Ct),
+            log => log.Contains("play: name=", StringComparison.Ordinal),
+            within,
+            "a worker at the ingest"
+        );
 
     /// <summary>Pushes a file in real time. The process ends with the file.</summary>
     /// <param name="output">More options of ffmpeg.</param>
@@ -87,7 +85,7 @@ internal sealed class Ingest : IAsyncDisposable
     /// <returns>The port.</returns>
     public int ListenSrt(string source)
     {
-        var port = FreePorts.Tcp();
+        var port = FreePorts.Udp();
         _broadcasters.Add(
             Process.Start(
                 "ffmpeg",
