@@ -58,6 +58,14 @@ public sealed class Servers : IAsyncLifetime
                     builder.Resources.Remove(resource);
                 }
 
+                if (!AsContainers)
+                {
+                    // The product leaves Ceph's cache off, because it delays a start after a kill. No test kills this server.
+                    builder
+                        .CreateResourceBuilder<IResourceWithEnvironment>("minio")
+                        .WithEnvironment("CEPH_ARGS", "--rgw-cache-enabled=true");
+                }
+
                 foreach (var annotations in builder.Resources.Select(resource => resource.Annotations))
                 {
                     annotations.OfType<ContainerMountAnnotation>().ToList().ForEach(volume => annotations.Remove(volume));
