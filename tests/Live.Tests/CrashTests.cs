@@ -26,6 +26,7 @@ public sealed class CrashTests(Servers servers) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_stream_becomes_READY_though_its_service_dies_at_every_step()
     {
         var request = Requests.Stream(_id);
@@ -131,10 +132,10 @@ public sealed class CrashTests(Servers servers) : IAsyncLifetime
         await OutboxIsEmptyAsync();
     }
 
-    /// <summary>Dies before and after the commit of each of these steps, or only of the last one without <c>./test --full</c>.</summary>
+    /// <summary>Dies before and after the commit of each of these steps.</summary>
     private async Task DiesAtStepsAsync(WorkflowState first, WorkflowState last)
     {
-        for (var state = Amount.IsFull ? first : last; state <= last; state++)
+        for (var state = first; state <= last; state++)
         {
             await DiesAsync(FaultPoint.StreamStepBeforeCommit, $".{state}");
             Assert.EndsWith($" {state}", await _store.SeenAsync(_id), StringComparison.Ordinal);

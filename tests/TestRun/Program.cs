@@ -71,17 +71,17 @@ using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop)
 // Three assemblies at a time keep two cores busy. Many long tests broadcast or play in real time, and fail beside two other assemblies.
 var atATime = lane == Lane.Usual && names.Count == 0 ? 3 : 2;
 
-// Those that mostly wait come early, and those that keep both cores busy come last. Budgets are seconds on two cores, at least twice the
-// usual duration.
+// Long ones and those that mostly wait come early, so that both cores are busy to the end. Budgets are seconds on two cores, at least twice
+// the usual duration.
 TestAssembly[] assemblies =
 [
     new("EndToEnd.Tests", 1200, SharesServers: false),
     new("Worker.Tests", 600),
     new("Lifecycle.Tests", 700),
     new("AppHost.Tests", 400, SharesServers: false),
+    new("Media.Tests", 600, SharesServers: false),
     new("Live.Tests", 300),
     new("Storage.Tests", 450),
-    new("Media.Tests", 600, SharesServers: false),
     new("Streaming.Tests", 300),
     new("Backup.Tests", 300),
     new("Web.Tests", 100, SharesServers: false),

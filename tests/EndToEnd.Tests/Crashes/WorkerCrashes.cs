@@ -16,16 +16,17 @@ public sealed class WorkerCrashes(Platform platform)
     public async Task A_worker_killed_at_any_point_of_any_task_costs_a_lease_and_no_video()
     {
         await Pool.IdleAsync(platform);
-        FaultPoint[] points =
+        FaultPoint[] all =
         [
-            FaultPoint.TaskPlan,
             FaultPoint.TaskChunk,
+            FaultPoint.TaskBeforeCommit,
+            FaultPoint.TaskAfterCommit,
+            FaultPoint.TaskPlan,
             FaultPoint.TaskAudio,
             FaultPoint.TaskPublished,
             FaultPoint.TaskFinalize,
-            FaultPoint.TaskBeforeCommit,
-            FaultPoint.TaskAfterCommit,
         ];
+        var points = all[..Amount.Of(usual: 3, full: all.Length)];
         foreach (var point in points)
         {
             platform.Arm(point, "kill");
@@ -40,7 +41,7 @@ public sealed class WorkerCrashes(Platform platform)
         }
 
         await new CrashChecks(platform).CheckAsync(source, videos);
-        await CheckRepeatsAsync(videos);
+        await CheckRepeatsAsync(videos, points.Length - 2);
         await platform.HealthyAsync();
     }
 
@@ -79,7 +80,7 @@ public sealed class WorkerCrashes(Platform platform)
     }
 
     /// <summary>Checks that every killed run was soon followed by another.</summary>
-    private async Task CheckRepeatsAsync(Guid[] videos)
+    private async Task CheckRepeatsAsync(Guid[] videos, int atLeast)
     {
         var repeats = await platform.Store.QueryAsync(
             """
@@ -90,7 +91,7 @@ public sealed class WorkerCrashes(Platform platform)
             row => (Task: row.GetString(0), After: row.GetFieldValue<TimeSpan>(1)),
             videos
         );
-        Assert.True(repeats.Count >= 5, $"{repeats.Count} runs were cut short");
+        Assert.True(repeats.Count >= atLeast, $"{repeats.Count} runs were cut short");
         Assert.All(repeats, repeat => Assert.True(repeat.After < _runsAgainWithin, $"{repeat.Task}: after {repeat.After}"));
     }
 

@@ -43,8 +43,9 @@ public sealed class ErasureCodeTests
         {
             var chunk = Sample.Bytes(size);
             var shards = ErasureCode.Encode(chunk);
-            Assert.Equal(chunk, shards[..3].SelectMany(shard => shard).Take(size));
-            Assert.DoesNotContain(shards[..3].SelectMany(shard => shard).Skip(size), padding => padding != 0);
+            byte[] data = [.. shards[0], .. shards[1], .. shards[2]];
+            Assert.True(data.AsSpan(0, size).SequenceEqual(chunk), $"{size} bytes: the data shards are not the chunk");
+            Assert.DoesNotContain(data[size..], padding => padding != 0);
             for (var i = 0; i < shards[0].Length; i++)
             {
                 var (d0, d1, d2) = (shards[0][i], shards[1][i], shards[2][i]);
