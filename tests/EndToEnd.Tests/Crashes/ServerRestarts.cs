@@ -104,6 +104,10 @@ public sealed class ServerRestarts(Platform platform)
         try
         {
             await Task.Delay(TimeSpan.FromSeconds(35), TimeProvider.System, Ct); // the duration of the outage
+            foreach (var video in videos)
+            {
+                Assert.NotEqual("FAILED", await StateAsync(video));
+            }
         }
         finally
         {
@@ -121,4 +125,6 @@ public sealed class ServerRestarts(Platform platform)
             )
         );
     }
+
+    private Task<string> StateAsync(Guid video) => platform.Store.ScalarAsync<string>("select state from videos where id = $1", video);
 }

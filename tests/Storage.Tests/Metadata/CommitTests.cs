@@ -163,7 +163,9 @@ public sealed class CommitTests(Servers servers)
         }
 
         var answers = await Task.WhenAll(
-            Enumerable.Range(0, 8).Select(_ => host.CommitAsync(chunk, MetadataHost.Commit(video, _bytes, nodes.Select(node => node.Url))))
+            Enumerable
+                .Range(0, 8)
+                .Select(_ => host.PostAsync($"/chunk/{chunk}/commit", MetadataHost.Commit(video, _bytes, nodes.Select(node => node.Url))))
         );
         Assert.All(answers, answer => Assert.True(answer.Status == 200 && answer["success"].GetBoolean(), answer.ToString()));
         Assert.Equal([1L], await host.QueryAsync("select count(*) from chunk_placements", row => row.GetInt64(0)));

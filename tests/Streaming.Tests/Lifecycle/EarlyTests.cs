@@ -155,6 +155,7 @@ public sealed class EarlyTests(Stack stack) : IClassFixture<Stack>
         var (id, job, version) = await BeginAsync();
         await stack.Library.PublishEarlyAsync(job, version.Catalogue, "360p", 0, 1);
         await stack.Library.PublishEarlyAsync(job, version.Catalogue, "audio", 0, 1);
+        await PlayAsync(id, version);
         var replica = await stack.StartReplicaAsync($"Streaming:PlaylistReadSeconds={new Api.StreamingOptions().PlaylistReadSeconds}");
         string[] paths = [$"/stream/{id}/manifest/360p?early=1", $"/stream/{id}/segment/v1-360p-00000.m4s"];
         foreach (var path in paths)

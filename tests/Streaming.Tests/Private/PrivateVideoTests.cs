@@ -280,6 +280,8 @@ public sealed partial class PrivateVideoTests(Stack stack) : IClassFixture<Stack
         await stack.Library.ShowAsync(video.Id, other, "private");
         var segment = $"{Path}/segment/v1-720p-00000.m4s?token={_key.Token(SigningPair.Claims(_video.Id))}";
         var manifest = $"/stream/{video.Id}/manifest";
+        Assert.Equal(HttpStatusCode.OK, await stack.Replica.StatusAsync(segment));
+        Assert.Equal(HttpStatusCode.NotFound, await stack.Replica.StatusAsync(manifest));
         await Poll.UntilAsync(
             async () => // repeated, because an event that is still on its way drops a video from the cache
             {
