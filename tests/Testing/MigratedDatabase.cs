@@ -64,8 +64,11 @@ public static class MigratedDatabase
 
     private static async Task<string> CreateAsync(string server, string name, string template, CancellationToken ct)
     {
-        await using var source = NpgsqlDataSource.Create(server);
-        await using var create = source.CreateCommand($"create database {name} template {template}");
+        await using NpgsqlConnection pooled = new(server);
+        await pooled.OpenAsync(ct);
+        // Copying the files takes half the CPU time of the default, which writes every page to the log.
+        await using NpgsqlCommand create = new($"create database {name} template {template} strategy file_copy", pooled);
+        create.CommandTimeout = 0; // it waits for a checkpoint
         await create.ExecuteNonQueryAsync(ct);
         _created.Enqueue(name);
         return new NpgsqlConnectionStringBuilder(server) { Database = name }.ConnectionString;
