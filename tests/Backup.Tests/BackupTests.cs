@@ -6,6 +6,7 @@ public sealed class BackupTests(Servers servers)
     private static readonly TimeSpan _within = TimeSpan.FromSeconds(60);
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_backup_that_was_cut_off_is_recognized_and_the_next_one_copies_only_the_rest()
     {
         await using var platform = await TestPlatform.StartAsync(servers);

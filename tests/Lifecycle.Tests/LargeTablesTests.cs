@@ -77,6 +77,7 @@ public sealed class LargeTablesTests(Servers servers)
     ];
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task No_statement_reads_more_than_a_few_rows_of_a_large_table()
     {
         using LogLines log = new();

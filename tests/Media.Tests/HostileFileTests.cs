@@ -79,7 +79,7 @@ public sealed class HostileFileTests
 
     /// <summary>Changes some bytes of valid files. Each must be planned or refused permanently.</summary>
     [Theory]
-    [InlineData(6)]
+    [InlineData(6, Traits = ["Category", "Thorough"])]
     [InlineData(100, Traits = ["Category", "Long"])]
     [InlineData(1000, Traits = ["Category", "Soak"])]
     public async Task Changed_files_are_encoded_or_refused(int files)

@@ -11,6 +11,7 @@ public sealed class RealWorldFileTests
     private static readonly string[] _x264 = "-c:v libx264 -preset ultrafast -pix_fmt yuv420p".Split(' ');
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_preview_before_the_film_is_not_the_film()
     {
         var source = await Sources.MakeAsync(
@@ -29,6 +30,7 @@ public sealed class RealWorldFileTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Tracks_of_one_title_have_names_of_their_own()
     {
         string[] titles = ["X", "X (3)", "X", "Grüße 🎬"];
@@ -51,6 +53,7 @@ public sealed class RealWorldFileTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_recording_that_was_cut_off_behind_its_fragments_plays_as_far_as_it_goes()
     {
         var source = await Sources.MakeAsync(
@@ -64,6 +67,7 @@ public sealed class RealWorldFileTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_wrong_duration_in_the_header_is_no_truncation()
     {
         var source = await Sources.MakeAsync("duration", "mkv", [.. Sources.Inputs(Sources.Picture("25", 4)), .. _x264]);
@@ -79,6 +83,7 @@ public sealed class RealWorldFileTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Raw_pictures_become_a_video()
     {
         var source = await Sources.MakeAsync(
@@ -91,8 +96,8 @@ public sealed class RealWorldFileTests
 
     /// <param name="offset">Where the second part's clock begins: after the first part, or again at zero.</param>
     [Theory]
-    [InlineData(44_100, 48_000, 3)]
-    [InlineData(48_000, 22_050, 0)]
+    [InlineData(44_100, 48_000, 3, Traits = ["Category", "Thorough"])]
+    [InlineData(48_000, 22_050, 0, Traits = ["Category", "Thorough"])]
     [InlineData(22_050, 48_000, 3, Traits = ["Category", "Long"])]
     public async Task Sound_goes_on_without_clicks_after_its_sample_rate_has_changed(int before, int after, int offset)
     {
@@ -120,6 +125,7 @@ public sealed class RealWorldFileTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Ten_channels_without_a_layout_are_heard()
     {
         var source = await Sources.MakeAsync(
@@ -201,7 +207,7 @@ public sealed class RealWorldFileTests
     /// <summary>An advertisement in 5.1 within a stereo film, and a stream that resumes with one channel and another sample rate.</summary>
     [Theory]
     [InlineData("ac3", "2 48000", "6 48000", "2 48000", Traits = ["Category", "Long"])]
-    [InlineData("aac", "2 44100", "1 48000", "2 48000")]
+    [InlineData("aac", "2 44100", "1 48000", "2 48000", Traits = ["Category", "Thorough"])]
     public async Task Sound_that_changes_its_channels_or_rate_goes_on_at_its_pitch(string codec, params string[] parts)
     {
         List<byte> whole = [];
@@ -256,7 +262,7 @@ public sealed class RealWorldFileTests
 
     /// <param name="late">Seconds by which the picture starts after the sound.</param>
     [Theory]
-    [InlineData(2, 6, 10)]
+    [InlineData(2, 6, 10, Traits = ["Category", "Thorough"])]
     [InlineData(25, 5, 30, Traits = ["Category", "Long"])]
     [InlineData(0, 0.04, 20, Traits = ["Category", "Long"])]
     public async Task The_picture_is_there_as_long_as_the_sound(double late, double picture, double sound)
@@ -354,7 +360,7 @@ public sealed class RealWorldFileTests
 
     /// <summary>AVI has no presentation times.</summary>
     [Theory]
-    [InlineData("libx264", "3")]
+    [InlineData("libx264", "3", Traits = ["Category", "Thorough"])]
     [InlineData("libx264", "0", Traits = ["Category", "Long"])]
     [InlineData("mpeg4", "2")]
     public async Task Reordered_pictures_in_AVI_are_shown_in_their_order(string codec, string reordered)
@@ -426,6 +432,7 @@ public sealed class RealWorldFileTests
 
     /// <summary>A camera fails for a while during a broadcast. The sound continues.</summary>
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Pictures_that_come_back_after_a_long_time_are_shown_where_they_were()
     {
         List<byte> whole = [];
@@ -460,7 +467,7 @@ public sealed class RealWorldFileTests
     /// <summary>Pictures an hour late: a single one, or the last twenty, as from a muxer that never lets timestamps decrease.</summary>
     [Theory]
     [InlineData("one", "if(eq(N,60),PTS+3600/TB,PTS)", "DTS")]
-    [InlineData("all", "if(gt(N,79),3600/TB,PTS)", "if(gt(N,79),3600/TB,DTS)")]
+    [InlineData("all", "if(gt(N,79),3600/TB,PTS)", "if(gt(N,79),3600/TB,DTS)", Traits = ["Category", "Thorough"])]
     public async Task A_picture_at_an_impossible_time_does_not_make_the_video_last(string late, string presented, string decoded)
     {
         var source = await Sources.MakeAsync(
@@ -480,6 +487,7 @@ public sealed class RealWorldFileTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_hole_longer_than_a_task_is_covered_and_named()
     {
         var source = await Sources.MakeAsync(
@@ -498,6 +506,7 @@ public sealed class RealWorldFileTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Sound_that_cannot_be_decoded_is_silence()
     {
         var source = await Sources.MakeAsync(
@@ -559,7 +568,7 @@ public sealed class RealWorldFileTests
 
     /// <summary>Interlaced sources: DV, which does not declare it, and a broadcast that changes from film to sport.</summary>
     [Theory]
-    [InlineData("avi")]
+    [InlineData("avi", Traits = ["Category", "Thorough"])]
     [InlineData("ts", Traits = ["Category", "Long"])]
     public async Task Fields_are_woven_wherever_pictures_have_them(string container)
     {

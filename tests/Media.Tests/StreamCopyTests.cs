@@ -56,9 +56,10 @@ public sealed class StreamCopyTests
     };
 
     public static TheoryData<string> Fitting =>
-        LongRows.Except(["reordered pictures", "fractional rate", "no sound"], _recipes.Keys.Take(8));
+        LongRows.Except(["reordered pictures"], _recipes.Keys.Take(8), thorough: ["fractional rate", "no sound"]);
 
-    public static TheoryData<string> Others => [.. _recipes.Keys.Skip(8)];
+    public static TheoryData<string> Others =>
+        LongRows.Except(["one second too high", "open groups", "vp9", "mp3 sound"], _recipes.Keys.Skip(8), thorough: _recipes.Keys);
 
     [Theory]
     [MemberData(nameof(Fitting))]
@@ -131,6 +132,7 @@ public sealed class StreamCopyTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Sound_alone_is_cut_every_ten_seconds()
     {
         var source = await Sources.ClipAsync("copies-sound", "m4a", Sources.Sine(41), "", Tone);

@@ -8,8 +8,8 @@ public sealed class WholeVideoTests
     [Fact]
     public async Task The_same_source_and_settings_give_the_same_bytes()
     {
-        var first = await Pipeline.OfAsync("5.1");
-        var second = await Pipeline.RunAsync(await Sources.GetAsync("5.1"), Pipeline.Quick);
+        var first = await Pipeline.OfAsync("two-tracks");
+        var second = await Pipeline.RunAsync(await Sources.GetAsync("two-tracks"), Pipeline.Quick);
         Assert.Equal(Hashes(first), Hashes(second));
         Assert.True(Hashes(first).Count() > 5);
     }

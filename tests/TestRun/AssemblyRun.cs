@@ -8,8 +8,11 @@ namespace TestRun;
 /// <summary>Which tests run.</summary>
 internal enum Lane
 {
-    /// <summary>All tests except the long ones.</summary>
+    /// <summary>The quick tests, and a few of each slow kind.</summary>
     Usual,
+
+    /// <summary>Adds more of the slow kinds: unusual sources, kills, the commands in the documents. CI runs these.</summary>
+    Thorough,
 
     /// <summary>Includes the long tests.</summary>
     Full,
@@ -24,7 +27,7 @@ internal enum Lane
 /// <param name="Failure">Message and stack trace, or <see langword="null"/> if the test passed.</param>
 internal sealed record TestResult(string Name, double Seconds, string? Failure);
 
-/// <param name="BudgetSeconds">For the usual tests. Other lanes have six times as long.</param>
+/// <param name="BudgetSeconds">For the usual and the thorough tests. Other lanes have six times as long.</param>
 /// <param name="SharesServers">Whether it uses the run's Postgres, RabbitMQ and S3.</param>
 internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesServers = true);
 
@@ -37,7 +40,6 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, string resul
     /// <summary>How long an assembly has after Ctrl-C to end itself and its processes.</summary>
     private static readonly TimeSpan _endsWithin = TimeSpan.FromSeconds(40);
 
-    private readonly TimeSpan _budget = TimeSpan.FromSeconds(lane == Lane.Usual ? assembly.BudgetSeconds : 6 * assembly.BudgetSeconds);
     private TimeSpan _took;
 
     public IReadOnlyList<TestResult> Tests { get; private set; } = [];
@@ -47,13 +49,17 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, string resul
     /// <summary>Failed and skipped tests, and failures outside of tests.</summary>
     public int Broken => Tests.Count - Passed;
 
-    public bool IsOverBudget => _took > _budget;
+    public bool IsOverBudget => _took > Budget;
 
     public string Line =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{assembly.Name, -16} {Passed, 5} passed {Broken, 3} failed {_took.TotalSeconds, 6:0} s of {_budget.TotalSeconds:0}"
+            $"{assembly.Name, -16} {Passed, 5} passed {Broken, 3} failed {_took.TotalSeconds, 6:0} s of {Budget.TotalSeconds:0}"
         );
+
+    private bool IsShort => lane is Lane.Usual or Lane.Thorough;
+
+    private TimeSpan Budget => TimeSpan.FromSeconds(IsShort ? assembly.BudgetSeconds : 6 * assembly.BudgetSeconds);
 
     private string LogFile => Path.Combine(results, $"{assembly.Name}.log");
 
@@ -69,6 +75,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, string resul
                 Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
                 Lane.Soak => ["-trait", "Category=Soak"],
                 _ when lane == Lane.Full || names.Count > 0 => Without("Soak", "Containers"),
+                Lane.Usual => Without("Thorough", "Long", "Soak", "Containers"),
                 _ => Without("Long", "Soak", "Containers"),
             },
         ];
@@ -110,7 +117,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, string resul
             process.ErrorDataReceived += Write;
             process.BeginOutputReadLine();
             process.BeginErrorReadLine();
-            using CancellationTokenSource within = new(lane == Lane.Usual ? _atMost : 3 * _atMost);
+            using CancellationTokenSource within = new(IsShort ? _atMost : 3 * _atMost);
             await using var stopped = stop.Register(() => within.CancelAfter(_endsWithin));
             try
             {

@@ -6,9 +6,10 @@ using Testing;
 using TestRun;
 
 const string Help = """
-    ./test [--full | --soak | --containers] [--seed N] [--coverage] [NAME ...]
+    ./test [--thorough | --full | --soak | --containers] [--seed N] [--coverage] [NAME ...]
 
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock. Includes long ones, but not those of --soak
+      --thorough runs what CI runs: more unusual sources and kills, and the commands in the documents; half as long again
       --full     runs the long tests too; less than an hour
       --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade; about an hour
       --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about 20 minutes
@@ -29,6 +30,9 @@ for (var i = 0; i < args.Length; i++)
         case "--help":
             Console.WriteLine(Help);
             return 0;
+        case "--thorough":
+            lane = Lane.Thorough;
+            break;
         case "--full":
             lane = Lane.Full;
             break;
@@ -69,21 +73,21 @@ using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop)
 using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 
 // Three assemblies at a time keep two cores busy. Many long tests broadcast or play in real time, and fail beside two other assemblies.
-var atATime = lane == Lane.Usual && names.Count == 0 ? 3 : 2;
+var atATime = lane is Lane.Usual or Lane.Thorough && names.Count == 0 ? 3 : 2;
 
-// Long ones and those that mostly wait come early, so that both cores are busy to the end. Budgets are seconds on two cores, at least twice
-// the usual duration.
+// Long ones and those that mostly wait come early, so that both cores are busy to the end, also while the servers stop. Budgets are seconds
+// on two cores, at least twice the usual duration.
 TestAssembly[] assemblies =
 [
     new("EndToEnd.Tests", 1200, SharesServers: false),
     new("Worker.Tests", 600),
     new("Lifecycle.Tests", 700),
     new("AppHost.Tests", 400, SharesServers: false),
-    new("Media.Tests", 600, SharesServers: false),
     new("Live.Tests", 300),
     new("Storage.Tests", 450),
     new("Streaming.Tests", 300),
     new("Backup.Tests", 300),
+    new("Media.Tests", 600, SharesServers: false),
     new("Web.Tests", 100, SharesServers: false),
 ];
 ConcurrentQueue<TestAssembly> waiting = new(
@@ -145,7 +149,7 @@ var passed = runs.Sum(run => run.Passed);
 var broken = runs.Sum(run => run.Broken) + (passed == 0 ? 1 : 0) + (isCI ? runs.Count(run => run.IsOverBudget) : 0);
 if (broken > 0)
 {
-    Console.WriteLine($"\nLogs: {results}. To repeat this order: ./test --seed {seed}");
+    Console.WriteLine($"\nLogs: {results}. To repeat this order, add --seed {seed}");
 }
 
 Console.WriteLine($"\n{passed} passed, {broken} failed");

@@ -14,6 +14,7 @@ public sealed partial class ReadmeWalk(Platform platform)
     private static readonly TimeSpan _within = TimeSpan.FromMinutes(4);
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task It_works_from_top_to_bottom()
     {
         var readme = await File.ReadAllTextAsync(Repository.PathOf("README.md"), Ct);

@@ -14,7 +14,7 @@ public sealed class SurvivalTests
 
     [Theory]
     [InlineData("killed")]
-    [InlineData("hung")]
+    [InlineData("hung", Traits = ["Category", "Thorough"])]
     [InlineData("slow", Traits = ["Category", "Long"])]
     [InlineData("corrupt")]
     public async Task A_node_that_breaks_in_the_middle_stops_no_playback(string fault)

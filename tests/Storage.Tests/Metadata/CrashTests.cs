@@ -23,6 +23,7 @@ public sealed class CrashTests(Servers servers)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task What_was_chosen_before_a_crash_is_recorded_without_anybody_asking_and_cannot_be_changed()
     {
         await using var host = await MetadataHost.StartAsync(servers, Ct);
@@ -53,6 +54,7 @@ public sealed class CrashTests(Servers servers)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Killed_within_a_repair_another_replica_finishes_it()
     {
         var database = await MetadataHost.CreateDatabaseAsync(servers, Ct);

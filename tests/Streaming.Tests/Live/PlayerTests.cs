@@ -7,7 +7,7 @@ namespace Streaming.Tests.Live;
 public sealed class PlayerTests(LiveStack stack) : IClassFixture<LiveStack>
 {
     [Theory]
-    [InlineData(null)]
+    [InlineData(null, Traits = ["Category", "Thorough"])]
     [InlineData("for viewers only")]
     public async Task A_finished_stream_plays_from_its_first_frame_to_its_last_without_a_warning(string? entitlement)
     {

@@ -18,29 +18,23 @@ public sealed class EncodingTests
     /// <summary>The beginning of the generation, in milliseconds. All segments are shifted by it.</summary>
     private const long Behind = 12_345_679;
 
-    /// <summary>Name, frames and seconds of a whole segment, and seconds of the input.</summary>
-    public static TheoryData<string, int, double, double> Inputs =>
-        new()
-        {
-            { "25", 50, 2, 20 },
-            { "29.97", 60, 2.002, 14 },
-            { "vfr", 120, 2, 14 },
-            { "portrait", 60, 2, 8 },
-            { "no-audio", 50, 2, 7 },
-            { "odd-live", 50, 2, 4 },
-            { "tiny", 50, 2, 3 },
-            { "interlaced", 50, 2, 8 },
-            { "mono-44k", 50, 2, 7 },
-            { "late-live", 50, 2, 8 },
-            { "5.1", 50, 2, 8 },
-            { "open-gop", 60, 2, 14 },
-            new TheoryDataRow<string, int, double, double>("50", 100, 2, 8).WithTrait("Category", "Long"),
-            new TheoryDataRow<string, int, double, double>("60", 120, 2, 8).WithTrait("Category", "Long"),
-            new TheoryDataRow<string, int, double, double>("23.976", 48, 2.002, 13).WithTrait("Category", "Long"),
-        };
-
+    /// <summary>Each row has the frames and seconds of a whole segment, and the seconds of the input.</summary>
     [Theory]
-    [MemberData(nameof(Inputs))]
+    [InlineData("29.97", 60, 2.002, 14)]
+    [InlineData("no-audio", 50, 2, 7)]
+    [InlineData("odd-live", 50, 2, 4)]
+    [InlineData("tiny", 50, 2, 3)]
+    [InlineData("25", 50, 2, 20, Traits = ["Category", "Thorough"])]
+    [InlineData("vfr", 120, 2, 14, Traits = ["Category", "Thorough"])]
+    [InlineData("portrait", 60, 2, 8, Traits = ["Category", "Thorough"])]
+    [InlineData("interlaced", 50, 2, 8, Traits = ["Category", "Thorough"])]
+    [InlineData("mono-44k", 50, 2, 7, Traits = ["Category", "Thorough"])]
+    [InlineData("late-live", 50, 2, 8, Traits = ["Category", "Thorough"])]
+    [InlineData("5.1", 50, 2, 8, Traits = ["Category", "Thorough"])]
+    [InlineData("open-gop", 60, 2, 14, Traits = ["Category", "Thorough"])]
+    [InlineData("50", 100, 2, 8, Traits = ["Category", "Long"])]
+    [InlineData("60", 120, 2, 8, Traits = ["Category", "Long"])]
+    [InlineData("23.976", 48, 2.002, 13, Traits = ["Category", "Long"])]
     public async Task Segments_are_aligned_and_exact_and_decode_with_all_pictures(string name, int frames, double seconds, double length)
     {
         var (plan, sets) = await EncodeAsync(await TransportStreamAsync(name));

@@ -86,8 +86,8 @@ public sealed class TrackRuleTests
     /// <summary>Encodes such faults. Each second begins with a flash and a beep, which must stay in sync.</summary>
     [Theory]
     [InlineData("clock back")]
-    [InlineData("joined in the middle")]
-    [InlineData("joined behind a key frame")]
+    [InlineData("joined in the middle", Traits = ["Category", "Thorough"])]
+    [InlineData("joined behind a key frame", Traits = ["Category", "Thorough"])]
     [InlineData("late sound", Traits = ["Category", "Long"])]
     [InlineData("no sound any more", Traits = ["Category", "Long"])]
     [InlineData("picture away", Traits = ["Category", "Long"])]

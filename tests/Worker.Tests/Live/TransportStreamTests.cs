@@ -22,7 +22,8 @@ public sealed class TransportStreamTests
         "-x265-params",
         "keyint=50:log-level=none",
         "-c:a",
-        "mp2"
+        "mp2",
+        Traits = ["Category", "Thorough"]
     )]
     [InlineData(
         "H.264",

@@ -11,9 +11,11 @@ namespace Worker.Tests.Transcoding;
 /// <summary>Tests a worker that is killed while it encodes sound that players have already begun to load.</summary>
 public sealed class EarlySegmentsTests(Servers servers)
 {
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan _patience = Timely.Within(60);
+    private static readonly (string, string)[] _settings = [("Leases:Seconds", "5"), ("Worker:Preset", "superfast")];
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task What_a_killed_task_has_published_is_in_the_finished_version()
     {
         await using var store = await servers.CreateStoreAsync(Ct);
@@ -26,7 +28,7 @@ public sealed class EarlySegmentsTests(Servers servers)
                 "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -c:a aac"
             )
         );
-        await using (var killed = WorkerProcess.Start(store, ("Leases:Seconds", "5")))
+        await using (var killed = WorkerProcess.Start(store, _settings))
         {
             FaultFile.Arm(killed.Faults, nameof(FaultPoint.TaskPublished), "kill");
             await killed.ExitedAsync().WaitAsync(_patience, Ct);
@@ -38,7 +40,7 @@ public sealed class EarlySegmentsTests(Servers servers)
         Assert.Single(published.Video);
         Assert.Single(published.Audio);
 
-        await using var successor = WorkerProcess.Start(store, ("Leases:Seconds", "5"));
+        await using var successor = WorkerProcess.Start(store, _settings);
         await Poll.UntilAsync(
             () => store.ScalarAsync<string>("select state from videos where id = $1", video),
             state => state is "READY" or "FAILED",

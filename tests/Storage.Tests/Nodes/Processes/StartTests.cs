@@ -14,6 +14,7 @@ public sealed class StartTests : IDisposable
     private readonly string _folder = Directory.CreateTempSubdirectory("storage-start-").FullName;
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Fifty_thousand_chunks_start_within_two_seconds_with_checkpoints_and_without()
     {
         await using (LogHost host = new(new FolderDisk(_folder), SuperblockBytes))
