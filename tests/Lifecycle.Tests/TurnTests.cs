@@ -13,6 +13,7 @@ public sealed class TurnTests(Servers servers) : IAsyncLifetime
     public ValueTask DisposeAsync() => _store.DisposeAsync();
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Ten_owners_with_one_to_a_hundred_videos_have_each_a_turn_within_one_round()
     {
         int[] queued = [100, 1, 10, 40, 3, 1, 20, 1, 10, 5];

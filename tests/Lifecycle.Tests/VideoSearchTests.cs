@@ -214,6 +214,7 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Old_videos_are_indexed_in_the_background_and_found_among_many_newer_ones()
     {
         await _store.ExecuteAsync(

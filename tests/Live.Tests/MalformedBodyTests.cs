@@ -37,6 +37,7 @@ public sealed class MalformedBodyTests(LiveFixture live) : IClassFixture<LiveFix
     ];
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Fields_of_any_kind_in_any_place_are_taken_or_refused()
     {
         Random random = new(1);

@@ -27,12 +27,14 @@ internal enum Lane
 /// <param name="Failure">Message and stack trace, or <see langword="null"/> if the test passed.</param>
 internal sealed record TestResult(string Name, double Seconds, string? Failure);
 
-/// <param name="BudgetSeconds">For the usual and the thorough tests. Other lanes have six times as long.</param>
+/// <param name="BudgetSeconds">For a run without long tests. Others have six times as long.</param>
 /// <param name="SharesServers">Whether it uses the run's Postgres, RabbitMQ and S3.</param>
-internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesServers = true);
+/// <param name="Computes">Whether its own code runs long enough to need the optimizing JIT.</param>
+internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesServers = true, bool Computes = false);
 
 /// <summary>Runs one test assembly in its own process. Writes its output to NAME.log and its results to NAME.xml.</summary>
-internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, string results)
+/// <param name="isShort">Whether no long test can be among those that run.</param>
+internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort, string results)
 {
     /// <summary>A hung test must not use up the time of a CI run.</summary>
     private static readonly TimeSpan _atMost = TimeSpan.FromMinutes(40);
@@ -40,6 +42,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, string resul
     /// <summary>How long an assembly has after Ctrl-C to end itself and its processes.</summary>
     private static readonly TimeSpan _endsWithin = TimeSpan.FromSeconds(40);
 
+    private readonly TimeSpan _budget = TimeSpan.FromSeconds(isShort ? assembly.BudgetSeconds : 6 * assembly.BudgetSeconds);
     private TimeSpan _took;
 
     public IReadOnlyList<TestResult> Tests { get; private set; } = [];
@@ -49,17 +52,13 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, string resul
     /// <summary>Failed and skipped tests, and failures outside of tests.</summary>
     public int Broken => Tests.Count - Passed;
 
-    public bool IsOverBudget => _took > Budget;
+    public bool IsOverBudget => _took > _budget;
 
     public string Line =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{assembly.Name, -16} {Passed, 5} passed {Broken, 3} failed {_took.TotalSeconds, 6:0} s of {Budget.TotalSeconds:0}"
+            $"{assembly.Name, -16} {Passed, 5} passed {Broken, 3} failed {_took.TotalSeconds, 6:0} s of {_budget.TotalSeconds:0}"
         );
-
-    private bool IsShort => lane is Lane.Usual or Lane.Thorough;
-
-    private TimeSpan Budget => TimeSpan.FromSeconds(IsShort ? assembly.BudgetSeconds : 6 * assembly.BudgetSeconds);
 
     private string LogFile => Path.Combine(results, $"{assembly.Name}.log");
 
@@ -97,6 +96,15 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, string resul
         start.Environment[Amount.FullVariable] = full ? "1" : "0";
         // Avoids optimizations that only pay off after minutes. Child processes inherit it.
         start.Environment["DOTNET_TC_CallCountThreshold"] = "0x2000"; // calls before a method is recompiled
+        if (isShort && !assembly.Computes)
+        {
+            // Together these save a seventh of the CPU time. The long tests, which also measure memory, run without them.
+            start.Environment["DOTNET_TC_CallCountingDelayMs"] = "0x20000"; // no calls are counted while new methods keep coming
+            start.Environment["DOTNET_gcConcurrent"] = "0";
+            start.Environment["DOTNET_GCgen0size"] = "0x400000";
+            start.Environment["GLIBC_TUNABLES"] = "glibc.malloc.hugetlb=1"; // fewer page faults
+        }
+
         var begun = Stopwatch.GetTimestamp();
         using var process = Process.Start(start)!;
         await using (StreamWriter log = new(LogFile) { AutoFlush = true })
@@ -117,7 +125,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, string resul
             process.ErrorDataReceived += Write;
             process.BeginOutputReadLine();
             process.BeginErrorReadLine();
-            using CancellationTokenSource within = new(IsShort ? _atMost : 3 * _atMost);
+            using CancellationTokenSource within = new(isShort ? _atMost : 3 * _atMost);
             await using var stopped = stop.Register(() => within.CancelAfter(_endsWithin));
             try
             {

@@ -73,7 +73,8 @@ using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop)
 using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 
 // Three assemblies at a time keep two cores busy. Many long tests broadcast or play in real time, and fail beside two other assemblies.
-var atATime = lane is Lane.Usual or Lane.Thorough && names.Count == 0 ? 3 : 2;
+var isShort = lane is Lane.Usual or Lane.Thorough && names.Count == 0;
+var atATime = isShort ? 3 : 2;
 
 // Long ones and those that mostly wait come early, so that both cores are busy to the end, also while the servers stop. Budgets are seconds
 // on two cores, at least twice the usual duration.
@@ -84,7 +85,7 @@ TestAssembly[] assemblies =
     new("Lifecycle.Tests", 700),
     new("AppHost.Tests", 400, SharesServers: false),
     new("Live.Tests", 300),
-    new("Storage.Tests", 450),
+    new("Storage.Tests", 450, Computes: true),
     new("Streaming.Tests", 300),
     new("Backup.Tests", 300),
     new("Media.Tests", 600, SharesServers: false),
@@ -94,7 +95,7 @@ ConcurrentQueue<TestAssembly> waiting = new(
     assemblies.Where(assembly => lane != Lane.Containers || assembly.Name is "AppHost.Tests" or "Lifecycle.Tests")
 );
 ConcurrentQueue<AssemblyRun> runs = [];
-await using (Servers servers = new() { AsContainers = lane == Lane.Containers })
+await using (Servers servers = new() { AsContainers = lane == Lane.Containers, KeepsObjectsInMemory = isShort })
 {
     var started = servers.InitializeAsync().AsTask();
     var sharing = waiting.Count(assembly => assembly.SharesServers);
@@ -107,7 +108,7 @@ await using (Servers servers = new() { AsContainers = lane == Lane.Containers })
                 await started;
             }
 
-            AssemblyRun run = new(assembly, lane, results);
+            AssemblyRun run = new(assembly, lane, isShort, results);
             await run.RunAsync(seed, names, assembly.SharesServers ? servers.Variables : [], stop.Token);
             runs.Enqueue(run);
             Console.WriteLine(run.Line);

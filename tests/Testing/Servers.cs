@@ -16,6 +16,7 @@ public sealed class Servers : IAsyncLifetime
     private const string PostgresVariable = "TESTING_POSTGRES";
     private const string RabbitMQVariable = "TESTING_RABBITMQ";
     private const string StorageVariable = "TESTING_STORAGE";
+    private const string MemoryStore = " --osd-objectstore=memstore --memstore-device-bytes=8G";
 
     private static readonly TimeSpan _startWithin = TimeSpan.FromMinutes(3);
 
@@ -23,6 +24,9 @@ public sealed class Servers : IAsyncLifetime
 
     /// <summary>Whether to run the images that deployments use, instead of Debian's servers.</summary>
     public bool AsContainers { get; init; }
+
+    /// <summary>Whether Ceph stores objects in memory. That is much cheaper, but the long tests store too much for it.</summary>
+    public bool KeepsObjectsInMemory { get; init; }
 
     public string Postgres { get; private set; } = "";
 
@@ -63,7 +67,7 @@ public sealed class Servers : IAsyncLifetime
                     // The product leaves Ceph's cache off, because it delays a start after a kill. No test kills this server.
                     builder
                         .CreateResourceBuilder<IResourceWithEnvironment>("minio")
-                        .WithEnvironment("CEPH_ARGS", "--rgw-cache-enabled=true");
+                        .WithEnvironment("CEPH_ARGS", "--rgw-cache-enabled=true" + (KeepsObjectsInMemory ? MemoryStore : ""));
                 }
 
                 foreach (var annotations in builder.Resources.Select(resource => resource.Annotations))

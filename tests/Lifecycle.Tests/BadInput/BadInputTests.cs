@@ -117,6 +117,7 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
     public ValueTask DisposeAsync() => default;
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [MemberData(nameof(Routes))]
     public async Task Whatever_is_sent_is_answered_without_a_5xx_and_without_a_trace(string method, string template)
     {

@@ -29,6 +29,7 @@ public sealed class ConsoleTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_player_gets_the_video_and_its_exit_code_counts()
     {
         await using var platform = await TestPlatform.StartAsync();

@@ -22,6 +22,7 @@ public sealed class StreamJoinerTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Chunks_that_were_encoded_apart_are_one_stream()
     {
         const int Seconds = 4;
@@ -159,6 +160,7 @@ public sealed class StreamJoinerTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public void Any_bytes_are_walked_to_their_end_within_their_bounds() => FsCheck.Check.One(_config, Prop.ForAll(BoxLike(), bytes =>
             {
                 var end = 0;
@@ -206,6 +208,7 @@ public sealed class StreamJoinerTests
             }));
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_real_chunk_with_any_bytes_changed_breaks_nothing()
     {
         var video = await TestVideo.MinuteAsync();

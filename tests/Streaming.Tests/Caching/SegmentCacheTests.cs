@@ -172,6 +172,7 @@ public sealed class SegmentCacheTests(Stack stack) : IClassFixture<Stack>
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Many_clients_read_many_ranges_of_many_segments_without_a_wrong_byte()
     {
         var replica = await stack.StartReplicaAsync(

@@ -18,7 +18,7 @@ public sealed class LongBroadcastTests(LiveStack stack) : IClassFixture<LiveStac
     private const int KeptSeconds = 80;
 
     [Theory]
-    [InlineData(10)]
+    [InlineData(10, Traits = ["Category", "Thorough"])]
     [InlineData(70, Traits = ["Category", "Long"])]
     [InlineData(12 * 60, Traits = ["Category", "Soak"])]
     public async Task Rows_objects_and_playlists_stay_as_large_as_the_window(int minutes)

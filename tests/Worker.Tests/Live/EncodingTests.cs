@@ -79,6 +79,7 @@ public sealed class EncodingTests
         Assert.Equal(30, LivePlan.Of(Input(1920, 1080, 60), 10_000_000).Rate.PerSecond);
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task The_capacity_is_measured()
     {
         WorkerOptions options = new() { ScratchPath = Sources.NewFolder("capacity"), LivePreset = "ultrafast" };

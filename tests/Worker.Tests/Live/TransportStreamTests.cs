@@ -91,6 +91,7 @@ public sealed class TransportStreamTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Altered_bytes_are_refused_or_make_other_frames_and_break_nothing()
     {
         var whole = await File.ReadAllBytesAsync(await MakeAsync("whole", await LiveSources.PushAsync("25", 20)), Ct);
