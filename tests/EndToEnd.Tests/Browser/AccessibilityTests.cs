@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace EndToEnd.Tests.Browser;
 
 /// <summary>Every page on a wide light screen and on a narrow dark one.</summary>
-[Trait("Category", "Long")]
+[Trait("Category", "Browser")]
 public sealed class AccessibilityTests(Platform platform)
 {
     private const string Check = """
@@ -50,9 +50,10 @@ public sealed class AccessibilityTests(Platform platform)
             $"/videos/{video}?tab=renditions",
             $"/videos/{video}?tab=events",
             $"/videos/{video}?tab=share",
-            $"/videos/{video}?tab=json",
-            $"/live/{(await TestStream.ProvisionedAsync(platform, account)).Id}"
+            $"/videos/{video}?tab=json"
         );
+        // Only now, because a stream without a broadcaster is soon given up.
+        await CheckAsync(visitor.Page, $"/live/{(await TestStream.ProvisionedAsync(platform, account)).Id}");
         await visitor.PressAsync("Cancel the stream"); // it would hold a worker during the next test
         await visitor.ConfirmAsync();
         await Pool.IdleAsync(platform);
