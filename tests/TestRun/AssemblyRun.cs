@@ -17,6 +17,9 @@ internal enum Lane
     /// <summary>Includes the long tests.</summary>
     Full,
 
+    /// <summary>Only the tests that need Chromium: the web client and hls.js.</summary>
+    Browser,
+
     /// <summary>Only the tests that take longest: searches for new faults, and runs that show slow growth.</summary>
     Soak,
 
@@ -72,10 +75,11 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
             .. lane switch
             {
                 Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
-                Lane.Soak => ["-trait", "Category=Soak"],
-                _ when lane == Lane.Full || names.Count > 0 => Without("Soak", "Containers"),
-                Lane.Usual => Without("Thorough", "Long", "Soak", "Containers"),
-                _ => Without("Long", "Soak", "Containers"),
+                Lane.Browser or Lane.Soak => ["-trait", $"Category={lane}"],
+                _ when names.Count > 0 => Without("Soak", "Containers"),
+                Lane.Full => Without("Browser", "Soak", "Containers"),
+                Lane.Usual => Without("Thorough", "Long", "Browser", "Soak", "Containers"),
+                _ => Without("Long", "Browser", "Soak", "Containers"),
             },
         ];
         ProcessStartInfo start = new(

@@ -6,12 +6,13 @@ using Testing;
 using TestRun;
 
 const string Help = """
-    ./test [--thorough | --full | --soak | --containers] [--seed N] [--coverage] [NAME ...]
+    ./test [--thorough | --full | --browser | --soak | --containers] [--seed N] [--coverage] [NAME ...]
 
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock. Includes long ones, but not those of --soak
-      --thorough runs what CI runs: more unusual sources and kills, and the commands in the documents; half as long again
+      --thorough runs what CI runs: more unusual sources and kills, and the commands in the documents
       --full     runs the long tests too; less than an hour
-      --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade; about an hour
+      --browser  runs only the web client and hls.js, in Chromium
+      --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade, a move; about an hour
       --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about 20 minutes
       --seed N   runs the classes in the order of an earlier run, which printed its seed at the start
       --coverage measures which lines and branches of each project the tests execute: coverage.md
@@ -35,6 +36,9 @@ for (var i = 0; i < args.Length; i++)
             break;
         case "--full":
             lane = Lane.Full;
+            break;
+        case "--browser":
+            lane = Lane.Browser;
             break;
         case "--soak":
             lane = Lane.Soak;
@@ -92,13 +96,20 @@ TestAssembly[] assemblies =
     new("Web.Tests", 100, SharesServers: false),
 ];
 ConcurrentQueue<TestAssembly> waiting = new(
-    assemblies.Where(assembly => lane != Lane.Containers || assembly.Name is "AppHost.Tests" or "Lifecycle.Tests")
+    assemblies.Where(assembly =>
+        lane switch
+        {
+            Lane.Browser => assembly.Name is "EndToEnd.Tests",
+            Lane.Containers => assembly.Name is "AppHost.Tests" or "Lifecycle.Tests",
+            _ => true,
+        }
+    )
 );
 ConcurrentQueue<AssemblyRun> runs = [];
 await using (Servers servers = new() { AsContainers = lane == Lane.Containers, KeepsObjectsInMemory = isShort })
 {
-    var started = servers.InitializeAsync().AsTask();
     var sharing = waiting.Count(assembly => assembly.SharesServers);
+    var started = sharing > 0 ? servers.InitializeAsync().AsTask() : Task.CompletedTask;
     async Task RunWaitingAsync()
     {
         while (!stop.IsCancellationRequested && waiting.TryDequeue(out var assembly))

@@ -22,7 +22,7 @@ public sealed class MovedPlatformTests : IDisposable
     public void Dispose() => _place.Delete(recursive: true);
 
     [Fact]
-    [Trait("Category", "Long")]
+    [Trait("Category", "Soak")]
     public async Task A_backup_in_the_middle_of_20_uploads_and_a_broadcast_loses_nothing_that_was_acknowledged()
     {
         var clip = await File.ReadAllBytesAsync(

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace EndToEnd.Tests.Browser;
 
 /// <summary>Accounts in Chromium.</summary>
-[Trait("Category", "Long")]
+[Trait("Category", "Browser")]
 public sealed class AccountTests(Platform platform)
 {
     [Theory]

@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace EndToEnd.Tests.Browser;
 
 /// <summary>What the first visit of a page costs, with an empty cache.</summary>
-[Trait("Category", "Long")]
+[Trait("Category", "Browser")]
 public sealed class BudgetTests(Platform platform)
 {
     /// <summary>Chromium's profile "Fast 4G".</summary>

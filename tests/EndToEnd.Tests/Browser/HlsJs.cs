@@ -35,7 +35,7 @@ public sealed partial class HlsJs(Platform platform)
     /// <param name="picture">The picture's duration in seconds. 0.04 is a single frame.</param>
     /// <param name="sound">The sound's duration in seconds.</param>
     [Theory]
-    [Trait("Category", "Long")]
+    [Trait("Category", "Browser")]
     [InlineData(0, 12, 12)]
     [InlineData(3, 8, 11)]
     [InlineData(0, 0.04, 40)]

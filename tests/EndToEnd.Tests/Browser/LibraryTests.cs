@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace EndToEnd.Tests.Browser;
 
 /// <summary>The library in Chromium.</summary>
-[Trait("Category", "Long")]
+[Trait("Category", "Browser")]
 public sealed class LibraryTests(Platform platform)
 {
     private const int Videos = 150;

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace EndToEnd.Tests.Browser;
 
 /// <summary>Live streams in Chromium, from the form to the recording.</summary>
-[Trait("Category", "Long")]
+[Trait("Category", "Browser")]
 public sealed class LiveStreamTests(Platform platform)
 {
     [Theory]

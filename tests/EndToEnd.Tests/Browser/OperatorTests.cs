@@ -6,7 +6,7 @@ using Testing.Media;
 namespace EndToEnd.Tests.Browser;
 
 /// <summary>Jobs, dead letters and the admins' page in Chromium.</summary>
-[Trait("Category", "Long")]
+[Trait("Category", "Browser")]
 public sealed class OperatorTests(Platform platform)
 {
     /// <summary>A job fails because its source is missing. Once that is back, one click repeats it.</summary>

@@ -6,7 +6,7 @@ using Testing.Media;
 namespace EndToEnd.Tests.Browser;
 
 /// <summary>Open pages while the network or a process fails. No page is loaded again.</summary>
-[Trait("Category", "Long")]
+[Trait("Category", "Browser")]
 public sealed class OutageTests(Platform platform)
 {
     /// <summary>After each kill the viewer jumps this far, beyond what the player has loaded.</summary>

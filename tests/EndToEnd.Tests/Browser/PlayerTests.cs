@@ -6,7 +6,7 @@ using VideoPlatform.Data;
 namespace EndToEnd.Tests.Browser;
 
 /// <summary>The player and the page of one video, in Chromium.</summary>
-[Trait("Category", "Long")]
+[Trait("Category", "Browser")]
 public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
 {
     private static readonly SemaphoreSlim _once = new(1);

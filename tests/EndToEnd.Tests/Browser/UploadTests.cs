@@ -4,7 +4,7 @@ using Testing.Media;
 namespace EndToEnd.Tests.Browser;
 
 /// <summary>The upload page in Chromium, from the first visit to the first video that plays.</summary>
-[Trait("Category", "Long")]
+[Trait("Category", "Browser")]
 public sealed class UploadTests(Platform platform)
 {
     /// <summary>The bytes of an upload. It is created at <c>/files</c>, which stays reachable.</summary>
