@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net;
 using Microsoft.Extensions.Time.Testing;
 using Storage.Protocol.Chunks;
 
@@ -153,7 +152,9 @@ public sealed class ChunkReaderTests : IDisposable
 
         var refusal = await Assert.ThrowsAsync<ChunkUnavailableException>(() => reading);
         Assert.Contains($"{hung.Url}: no data for 2 s", refusal.Message, StringComparison.Ordinal);
-        await Assert.ThrowsAsync<ChunkUnavailableException>(() => Reader().ReadAsync(Sample.Replicated(chunk), default));
+        var nowhere = await Assert.ThrowsAsync<ChunkUnavailableException>(() => Reader().ReadAsync(Sample.Replicated(chunk), default));
+        Assert.Contains("no known node has it", nowhere.Message, StringComparison.Ordinal);
+        await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => Reader().ReadAsync(Sample.Replicated([], empty.Url), default));
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() =>
             Reader().ReadAsync(Sample.Replicated(chunk, empty.Url) with { SizeBytes = int.MaxValue }, default)
         );
@@ -179,7 +180,7 @@ public sealed class ChunkReaderTests : IDisposable
     public async Task Of_a_node_that_sends_on_one_byte_past_the_size_is_read()
     {
         using CountedStream endless = new();
-        using HttpClient http = new(new Answering(endless));
+        using HttpClient http = new(new StreamingNode(endless));
         var chunk = Sample.Bytes();
 
         await Assert.ThrowsAsync<ChunkUnavailableException>(() =>
@@ -196,12 +197,6 @@ public sealed class ChunkReaderTests : IDisposable
         var server = await ChunkServer.StartAsync();
         server.Chunks[Sample.ChunkId] = chunk;
         return server;
-    }
-
-    private sealed class Answering(Stream body) : HttpMessageHandler
-    {
-        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
-            Task.FromResult(new HttpResponseMessage(HttpStatusCode.OK) { Content = new StreamContent(body) });
     }
 
     private sealed class CountedStream : MemoryStream

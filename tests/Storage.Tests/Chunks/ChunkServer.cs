@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Net;
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -103,6 +104,14 @@ internal sealed class ChunkServer : IAsyncDisposable
         context.Response.ContentLength = bytes.Length;
         await context.Response.Body.WriteAsync(bytes, context.RequestAborted);
     }
+}
+
+/// <summary>Answers with a stream and without a socket, so that the stream sees each read.</summary>
+/// <param name="declared">The Content-Length.</param>
+internal sealed class StreamingNode(Stream body, HttpStatusCode status = HttpStatusCode.OK, long? declared = null) : HttpMessageHandler
+{
+    protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
+        Task.FromResult(new HttpResponseMessage(status) { Content = new StreamContent(body) { Headers = { ContentLength = declared } } });
 }
 
 internal static class Misbehaviour

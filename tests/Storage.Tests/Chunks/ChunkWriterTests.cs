@@ -103,6 +103,23 @@ public sealed class ChunkWriterTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_node_that_hangs_or_cannot_be_reached_fails_the_write_with_its_reason()
+    {
+        await using var hung = await ChunkServer.StartAsync(Misbehaviour.Hang);
+        var writing = new ChunkWriter(_http, _time).WriteAsync(Sample.ChunkId, _chunk, ["node-1", hung.Url], 1, default);
+        await hung.AskedAsync(1);
+
+        _time.Advance(TimeSpan.FromSeconds(10));
+
+        var refusal = await Assert.ThrowsAsync<ChunkUnavailableException>(() => writing);
+        Assert.Contains(
+            $"node-1: invalid node address or chunk id; {hung.Url}: no answer within 10 s",
+            refusal.Message,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task One_node_named_twice_is_one_copy()
     {
         await Assert.ThrowsAsync<ChunkUnavailableException>(() => WriteAsync([_nodes[0], _nodes[0], _nodes[0]]));

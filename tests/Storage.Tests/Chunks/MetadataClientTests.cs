@@ -62,6 +62,19 @@ public sealed class MetadataClientTests : IDisposable
     }
 
     [Fact]
+    public async Task A_manifest_without_its_optional_fields_is_read()
+    {
+        _answering.With(
+            200,
+            $$"""{"video_id":"{{_video}}","chunks":[{"chunk_id":"c","sequence_num":0,"size_bytes":1,"checksum":"{{Sum}}"}]}"""
+        );
+
+        var manifest = await _client.ManifestAsync(_video, default);
+
+        Assert.Equal(("", "", RedundancyMode.Replication), (manifest!.Title, manifest.Status, Assert.Single(manifest.Chunks).Mode));
+    }
+
+    [Fact]
     public async Task A_video_that_is_not_there_has_no_manifest()
     {
         _answering.With(404, """{"detail":"Video not found"}""");
@@ -199,6 +212,70 @@ public sealed class MetadataClientTests : IDisposable
         Assert.Equal($"PATCH /video/{_video}/status " + """{"status":"active"}""", _answering.Asked);
         await _client.ViewAsync(_video, default);
         Assert.Equal($"POST /video/{_video}/view", _answering.Asked);
+    }
+
+    [Fact]
+    public async Task A_node_registers_and_learns_from_a_heartbeat_that_it_is_unknown()
+    {
+        _answering.With(200, "{}");
+        await _client.RegisterAsync(new("http://n1", "n/1", "1.0.0", "a"), default);
+        Assert.Equal(
+            """POST /nodes/register {"node_url":"http://n1","node_id":"n/1","version":"1.0.0","acceptor_id":"a"}""",
+            _answering.Asked
+        );
+        Assert.True(await HeartbeatAsync());
+        Assert.Equal("""POST /nodes/n%2F1/heartbeat {"disk_usage_percent":4.5,"chunk_count":7,"node_url":"http://n1"}""", _answering.Asked);
+
+        _answering.With(404, "{}");
+        Assert.False(await HeartbeatAsync());
+        _answering.With(503, "{}");
+        await Assert.ThrowsAsync<HttpRequestException>(HeartbeatAsync);
+
+        Task<bool> HeartbeatAsync() => _client.HeartbeatAsync("n/1", new(4.5, 7, "http://n1"), default);
+    }
+
+    [Fact]
+    public async Task Deletions_are_requested_listed_and_acknowledged()
+    {
+        _answering.With(404, "{}");
+        await _client.DeleteVideoAsync(_video, default);
+        Assert.Equal($"DELETE /video/{_video}", _answering.Asked);
+
+        _answering.With(200, """{"video_ids":["a/b",null]}""");
+        Assert.Equal(["a/b"], await _client.DeletionsAsync(default));
+        Assert.Equal("GET /deletions", _answering.Asked);
+        _answering.With(200, "{}");
+        Assert.Empty(await _client.DeletionsAsync(default));
+
+        await _client.AcknowledgeDeletionAsync("a/b", default);
+        Assert.Equal("DELETE /deletions/a%2Fb", _answering.Asked);
+        _answering.With(401, "{}");
+        await Assert.ThrowsAsync<HttpRequestException>(() => _client.AcknowledgeDeletionAsync("a/b", default));
+    }
+
+    [Theory]
+    [InlineData("new|old", "Bearer new")]
+    [InlineData("", null)]
+    public async Task The_credential_goes_to_the_service_and_no_redirect_is_followed(string credential, string? sent)
+    {
+        await using var other = await ChunkServer.StartAsync();
+        await using var service = await ChunkServer.StartAsync(Misbehaviour.Status(307, other.Url));
+        var client = MetadataClient.At(service.Url, TimeSpan.FromSeconds(30), credential);
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => client.ViewAsync(_video, default));
+
+        Assert.Equal(sent, Assert.Single(service.Requests).Authorization);
+        Assert.Empty(other.Requests);
+    }
+
+    [Fact]
+    public async Task The_service_can_be_below_a_path()
+    {
+        _answering.With(200, "{}");
+
+        await MetadataClient.At("http://gateway/vstack", TimeSpan.FromSeconds(30), handler: _answering).ViewAsync(_video, default);
+
+        Assert.Equal($"POST /vstack/video/{_video}/view", _answering.Asked);
     }
 
     private sealed class Answering : HttpMessageHandler

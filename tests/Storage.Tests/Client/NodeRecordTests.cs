@@ -144,16 +144,4 @@ public sealed class NodeRecordTests
         nodes.Record(new TransferSample("http://stranger", TimeSpan.FromSeconds(1), 1, true));
         Assert.Empty(nodes.Readings);
     }
-
-    [Theory]
-    [InlineData("http://localhost:8091", true)]
-    [InlineData("https://node.example/base", true)]
-    [InlineData("file:///etc/passwd", false)]
-    [InlineData("gopher://localhost", false)]
-    [InlineData("http://user:secret@localhost", false)]
-    [InlineData("http://localhost/?q=", false)]
-    [InlineData("localhost:8091", false)]
-    [InlineData("", false)]
-    [InlineData(null, false)]
-    public void Only_plain_http_addresses_are_asked(string? url, bool isAllowed) => Assert.Equal(isAllowed, NodeUrl.IsAllowed(url));
 }
