@@ -1,3 +1,4 @@
+using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Antiforgery;
@@ -56,7 +57,7 @@ internal static class ActionRoutes
                         : api.SendAsync(HttpMethod.Delete, "/api/v1/auth/logins", null)
                 );
             }
-            catch (ApiException) // the login has ended already
+            catch (ApiException refusal) when (refusal.Status == HttpStatusCode.Unauthorized) // the login has ended already
             { }
 
             SessionCookie.Delete(context);

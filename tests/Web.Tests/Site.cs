@@ -79,7 +79,11 @@ public sealed partial class Site : IAsyncLifetime
     }
 
     /// <summary>Posts a form as the page's script does, with the token and the cookie of a page that was opened before.</summary>
-    public async Task<HttpResponseMessage> PostAsync(string action, string page, params (string Name, string Value)[] fields)
+    public Task<HttpResponseMessage> PostAsync(string action, string page, params (string Name, string Value)[] fields) =>
+        PostAsync(action, page, "application/json", fields);
+
+    /// <param name="accept">A browser without the script asks for <c>text/html</c>.</param>
+    public async Task<HttpResponseMessage> PostAsync(string action, string page, string accept, (string Name, string Value)[] fields)
     {
         var (_, html, response) = await OpenAsync(page);
         using (response)
@@ -87,7 +91,8 @@ public sealed partial class Site : IAsyncLifetime
             using HttpRequestMessage request = new(HttpMethod.Post, action);
             var cookie = response.Headers.GetValues("Set-Cookie").First().Split(';')[0];
             request.Headers.Add("Cookie", $"videoplatform-session={Session}; {cookie}");
-            request.Headers.Add("Accept", "application/json");
+            request.Headers.Add("Accept", accept);
+            request.Headers.Referrer = new(Http.BaseAddress!, page);
             request.Content = new FormUrlEncodedContent([
                 new("__RequestVerificationToken", WebUtility.HtmlDecode(FormToken().Match(html).Groups["token"].Value)),
                 .. fields.Select(field => KeyValuePair.Create(field.Name, field.Value)),
