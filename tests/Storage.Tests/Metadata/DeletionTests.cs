@@ -1,3 +1,5 @@
+using Storage.Metadata.Videos;
+
 namespace Storage.Tests.Metadata;
 
 /// <summary>Additions to the V-Stack API for the rest of the platform: a list of deletions, and unlisted videos.</summary>
@@ -62,6 +64,26 @@ public sealed class DeletionTests(Servers servers)
         Assert.Equal(1, (await host.GetAsync("/stats"))["total_videos"].GetInt32());
         Assert.Equal("Hidden", (await host.GetAsync($"/manifest/{hidden}"))["title"].GetString());
         Assert.Equal(204, (await host.SendAsync(HttpMethod.Delete, $"/video/{hidden}")).Status);
+    }
+
+    [Fact]
+    public async Task Chunks_whose_video_was_not_created_within_a_day_are_removed()
+    {
+        await using var host = await MetadataHost.StartAsync(servers, Ct);
+        var nodes = await host.AddNodesAsync(3);
+        var owned = await host.StoreAsync(await host.CreateVideoAsync(), [1], nodes);
+        var orphaned = await host.StoreAsync($"{Guid.NewGuid()}", [2], nodes);
+        await host.ExecuteAsync("update chunk_decisions set decided_at = now() - interval '25 hours'");
+        var recent = await host.StoreAsync($"{Guid.NewGuid()}", [3], nodes);
+
+        await host.Get<VideoDeletion>().DeleteOrphansAsync(Ct);
+
+        await Poll.UntilAsync(() => nodes.All(node => !node.Chunks.ContainsKey(orphaned)), TimeSpan.FromMinutes(1), "its removal");
+        Assert.Equivalent(
+            new[] { owned, recent },
+            await host.QueryAsync("select chunk_id::text from chunk_placements", row => row.GetString(0)),
+            strict: true
+        );
     }
 
     private static async Task<List<string?>> ToldAsync(MetadataHost host) =>

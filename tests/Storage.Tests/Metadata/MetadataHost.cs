@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Storage.Metadata;
 using Storage.Protocol;
@@ -76,6 +77,9 @@ internal sealed class MetadataHost : IAsyncDisposable
                 .Concat(settings)
                 .Select(setting => $"--{setting.Item1}={setting.Item2}"), // the last of several values counts
         ];
+
+    public T Get<T>()
+        where T : notnull => _app.Services.GetRequiredService<T>();
 
     public Task<Answer> GetAsync(string path) => SendAsync(HttpMethod.Get, path);
 
