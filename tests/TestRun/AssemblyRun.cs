@@ -33,7 +33,13 @@ internal sealed record TestResult(string Name, double Seconds, string? Failure);
 /// <param name="BudgetSeconds">For a run without long tests. Others have six times as long.</param>
 /// <param name="SharesServers">Whether it uses the run's Postgres, RabbitMQ and S3.</param>
 /// <param name="Computes">Whether its own code runs long enough to need the optimizing JIT.</param>
-internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesServers = true, bool Computes = false);
+internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesServers = true, bool Computes = false)
+{
+    /// <summary>Selects only the tests that compute for minutes in a full run. They get the CPU time that the others leave.</summary>
+    public bool InBackground { get; init; }
+
+    public string Title => InBackground ? "Background" : Name;
+}
 
 /// <summary>Runs one test assembly in its own process. Writes its output to NAME.log and its results to NAME.xml.</summary>
 /// <param name="isShort">Whether no long test can be among those that run.</param>
@@ -60,32 +66,31 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
     public string Line =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{assembly.Name, -16} {Passed, 5} passed {Broken, 3} failed {_took.TotalSeconds, 6:0} s of {_budget.TotalSeconds:0}"
+            $"{assembly.Title, -16} {Passed, 5} passed {Broken, 3} failed {_took.TotalSeconds, 6:0} s of {_budget.TotalSeconds:0}"
         );
 
-    private string LogFile => Path.Combine(results, $"{assembly.Name}.log");
+    private string LogFile => Path.Combine(results, $"{assembly.Title}.log");
 
     public async Task RunAsync(int seed, IReadOnlyList<string> names, IEnumerable<(string, string)> environment, CancellationToken stop)
     {
-        var xml = Path.Combine(results, $"{assembly.Name}.xml");
+        var xml = Path.Combine(results, $"{assembly.Title}.xml");
         var full = lane is Lane.Full or Lane.Soak;
         string[] selection =
         [
             .. names.SelectMany(each => (string[])["-method", $"*{each}*"]),
             .. lane switch
             {
+                _ when assembly.InBackground => ["-trait", "Category=Background"],
                 Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
                 Lane.Browser or Lane.Soak => ["-trait", $"Category={lane}"],
                 _ when names.Count > 0 => Without("Soak", "Containers"),
-                Lane.Full => Without("Browser", "Soak", "Containers"),
+                Lane.Full => Without("Background", "Browser", "Soak", "Containers"),
                 Lane.Usual => Without("Thorough", "Long", "Browser", "Soak", "Containers"),
                 _ => Without("Long", "Browser", "Soak", "Containers"),
             },
         ];
-        ProcessStartInfo start = new(
-            "dotnet",
-            ["exec", Repository.ProgramOf(assembly.Name), "-noColor", "-noLogo", "-preEnumerateTheories", "-xml", xml, .. selection]
-        )
+        string[] command = ["dotnet", "exec", Repository.ProgramOf(assembly.Name), "-noColor", "-noLogo", "-preEnumerateTheories"];
+        ProcessStartInfo start = new("nice", ["-n", assembly.InBackground ? "19" : "0", .. command, "-xml", xml, .. selection])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

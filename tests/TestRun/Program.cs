@@ -110,6 +110,23 @@ await using (Servers servers = new() { AsContainers = lane == Lane.Containers, K
 {
     var sharing = waiting.Count(assembly => assembly.SharesServers);
     var started = sharing > 0 ? servers.InitializeAsync().AsTask() : Task.CompletedTask;
+    async Task RunAsync(TestAssembly assembly, IEnumerable<(string, string)> environment)
+    {
+        AssemblyRun run = new(assembly, lane, isShort, results);
+        await run.RunAsync(seed, names, environment, stop.Token);
+        runs.Enqueue(run);
+        Console.WriteLine(run.Line);
+    }
+
+    async Task RunInBackgroundAsync()
+    {
+        if (lane == Lane.Full && names.Count == 0)
+        {
+            await started; // it uses no server, but would start its own without their addresses
+            await RunAsync(new("Storage.Tests", 600) { InBackground = true }, servers.Variables);
+        }
+    }
+
     async Task RunWaitingAsync()
     {
         while (!stop.IsCancellationRequested && waiting.TryDequeue(out var assembly))
@@ -119,10 +136,7 @@ await using (Servers servers = new() { AsContainers = lane == Lane.Containers, K
                 await started;
             }
 
-            AssemblyRun run = new(assembly, lane, isShort, results);
-            await run.RunAsync(seed, names, assembly.SharesServers ? servers.Variables : [], stop.Token);
-            runs.Enqueue(run);
-            Console.WriteLine(run.Line);
+            await RunAsync(assembly, assembly.SharesServers ? servers.Variables : []);
             if (assembly.SharesServers && Interlocked.Decrement(ref sharing) == 0)
             {
                 await servers.DisposeAsync(); // takes seconds, in which the other assemblies go on
@@ -130,7 +144,7 @@ await using (Servers servers = new() { AsContainers = lane == Lane.Containers, K
         }
     }
 
-    await Task.WhenAll([started, .. Enumerable.Range(0, atATime).Select(_ => RunWaitingAsync())]);
+    await Task.WhenAll([started, RunInBackgroundAsync(), .. Enumerable.Range(0, atATime).Select(_ => RunWaitingAsync())]);
 }
 
 Console.WriteLine("\nThe slowest tests, seconds:");
