@@ -37,6 +37,24 @@ public sealed class VerifyTests(Servers servers)
     }
 
     [Fact]
+    public async Task What_no_stream_or_upload_needs_is_named_and_removed()
+    {
+        await using var platform = await TestPlatform.StartAsync(servers);
+        var (segment, source) = (ObjectKeys.StreamOutput("unknown", 1, "1/480p-00001.m4s"), ObjectKeys.Source(Guid.CreateVersion7()));
+        await platform.Objects.PutAsync(segment, new MemoryStream([1]), Ct);
+        await platform.Objects.BeginUploadAsync(source, Ct);
+
+        var (exitCode, output) = await platform.RunAsync("verify");
+        Assert.Equal(1, exitCode);
+        Assert.Contains($"{segment} is orphaned: live stream unknown", output, StringComparison.Ordinal);
+        Assert.Contains($"{source} has an unfinished upload", output, StringComparison.Ordinal);
+
+        await platform.SucceedAsync("verify", "--repair");
+        Assert.Null(await platform.Objects.SizeAsync(segment, Ct));
+        Assert.Empty(await platform.Objects.ListUploadsAsync(ObjectKeys.AllVideos, Ct));
+    }
+
+    [Fact]
     public async Task A_READY_video_that_has_lost_an_object_is_encoded_again()
     {
         await using var platform = await TestPlatform.StartAsync(servers);

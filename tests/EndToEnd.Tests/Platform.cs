@@ -87,7 +87,7 @@ public sealed class Platform : IAsyncLifetime
             Environment.SetEnvironmentVariable(name, value);
         }
 
-        _run = await AppHostRun.CreateAsync([], Configure, within.Token);
+        _run = await AppHostRun.CreateAsync(["--Report:Off=false"], Configure, within.Token);
         await Application.StartAsync(within.Token);
         await _run.HealthyAsync(within.Token);
         Http = Application.CreateHttpClient("gateway", "http");
@@ -195,11 +195,12 @@ public sealed class Platform : IAsyncLifetime
     /// <summary>Waits until all services and servers are healthy.</summary>
     public Task HealthyAsync() => _run!.HealthyAsync(Ct);
 
-    /// <summary>Sends a resource a start, stop or restart command (KnownResourceCommands).</summary>
-    public async Task CommandAsync(string resource, string command)
+    /// <summary>Sends a resource a start, stop or restart command (KnownResourceCommands), or one of the AppHost's own.</summary>
+    public async Task<ExecuteCommandResult> CommandAsync(string resource, string command)
     {
         var result = await Application.ResourceCommands.ExecuteCommandAsync(resource, command, Ct);
         Assert.True(result.Success, $"{command} {resource}: {result.Message}");
+        return result;
     }
 
     public async Task RestartAsync(string resource)

@@ -16,6 +16,24 @@ public sealed class EdgeCopies(Platform platform)
     private static readonly string[] _chunkStore = ["storage-metadata", .. Enumerable.Range(1, 5).Select(i => $"storage-node-{i}")];
 
     [Fact]
+    public async Task Its_chunks_are_the_video_s_segments()
+    {
+        using var account = await Account.NewAsync(platform);
+        var video = await account.Http.UploadAsync(await Library.ShortClipAsync());
+        await platform.EndsAsync(video, "READY");
+        using var asked = await account.Http.PutAsync($"/api/v1/videos/{video}/edge", null, Ct);
+        Assert.Equal(HttpStatusCode.Accepted, asked.StatusCode);
+
+        List<string> placed = [];
+        foreach (var chunk in await platform.ChunksAsync(await PlacedAsync(account, video)))
+        {
+            placed.Add(Convert.ToHexStringLower(SHA256.HashData(await platform.ChunkAsync(chunk, StoredChunks.AddressesOf(chunk)[0]))));
+        }
+
+        Assert.Equal(EdgeLayout.Of(await CatalogueAsync(video)).Select(place => place.Object.Sha256), placed);
+    }
+
+    [Fact]
     [Trait("Category", "Long")]
     public async Task Placed_by_a_worker_that_dies_it_plays_without_S3_and_S3_plays_without_it_and_its_deletion_leaves_no_chunk()
     {
@@ -29,23 +47,14 @@ public sealed class EdgeCopies(Platform platform)
         );
         var video = await account.Http.UploadAsync(source);
         await platform.EndsAsync(video, "READY", _within);
-        var catalogue = JsonSerializer.Deserialize(
-            await platform.Store.ScalarAsync<string>("select catalogue::text from video_versions where video_id = $1", video),
-            MediaJson.Default.Catalogue
-        )!;
+        var catalogue = await CatalogueAsync(video);
         Assert.Contains(catalogue.Objects, stored => stored.Bytes > EdgeLayout.PieceBytes); // is stored as several chunks
 
         platform.Arm(FaultPoint.EdgeObjectPlaced, "kill");
         using var asked = await account.Http.PutAsync($"/api/v1/videos/{video}/edge", null, Ct);
         Assert.Equal((HttpStatusCode.Accepted, "placing"), (asked.StatusCode, (await asked.JsonAsync()).GetProperty("edge").GetString()));
         await platform.HitAsync(FaultPoint.EdgeObjectPlaced);
-        await Poll.UntilAsync(
-            async () => (await account.GetAsync($"/api/v1/videos/{video}")).GetProperty("edge").GetString(),
-            edge => edge == "ready",
-            _within,
-            "the edge copy"
-        );
-        var copy = await platform.Store.ScalarAsync<Guid>("select id from edge_copies where video_id = $1", video);
+        var copy = await PlacedAsync(account, video);
         var chunks = (await platform.ChunksAsync(copy)).ConvertAll(chunk => StoredChunks.AddressesOf(chunk)[0]);
         Assert.Equal(EdgeLayout.Of(catalogue).Sum(place => place.Count), chunks.Count);
         var listed = await platform.Http.GetStringAsync("/videos?limit=1000", Ct);
@@ -93,6 +102,24 @@ public sealed class EdgeCopies(Platform platform)
             _within,
             "the end of the copy"
         );
+    }
+
+    private async Task<Catalogue> CatalogueAsync(Guid video) =>
+        JsonSerializer.Deserialize(
+            await platform.Store.ScalarAsync<string>("select catalogue::text from video_versions where video_id = $1", video),
+            MediaJson.Default.Catalogue
+        )!;
+
+    /// <returns>The copy's id, once it is ready.</returns>
+    private async Task<Guid> PlacedAsync(Account account, Guid video)
+    {
+        await Poll.UntilAsync(
+            async () => (await account.GetAsync($"/api/v1/videos/{video}")).GetProperty("edge").GetString(),
+            edge => edge == "ready",
+            _within,
+            "the edge copy"
+        );
+        return await platform.Store.ScalarAsync<Guid>("select id from edge_copies where video_id = $1", video);
     }
 
     /// <summary>Checks every segment from a replica that has none of them cached.</summary>

@@ -1,6 +1,4 @@
-using System.Globalization;
 using Lifecycle.Contracts.Storage;
-using Lifecycle.Store.Objects;
 using Testing.Media;
 
 namespace Worker.Tests.Live;
@@ -235,14 +233,5 @@ public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
     }
 
     /// <summary>Waits for the recording and returns the duration of its video.</summary>
-    private async Task<double> RecordedSecondsAsync(string id)
-    {
-        await Poll.UntilAsync(async () => await Store.SessionAsync(id, "state") == "closed", Patience, "the recording");
-        var videoId = Guid.Parse((await Store.StreamAsync(id, "video_id"))!, CultureInfo.InvariantCulture);
-        Assert.Equal(1, await Store.ScalarAsync<long>("select count(*) from jobs where video_id = $1 and kind = 'ingest'", videoId));
-        var path = Path.Combine(Sources.NewFolder("recording"), "source.ts");
-        Assert.True(await Store.Get<ObjectStore>().DownloadAsync(ObjectKeys.Source(videoId), path, Ct));
-        Assert.Equal(new FileInfo(path).Length, await Store.ScalarAsync<long>("select source_bytes from videos where id = $1", videoId));
-        return await LiveFiles.SecondsAsync(path);
-    }
+    private async Task<double> RecordedSecondsAsync(string id) => await LiveFiles.SecondsAsync(await Store.RecordingAsync(id, Patience));
 }

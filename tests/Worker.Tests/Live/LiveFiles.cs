@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
 using Testing.Media;
 
@@ -23,6 +24,18 @@ internal static class LiveFiles
             Assert.True(await store.Get<ObjectStore>().CopyToAsync(key, file, Ct), key);
         }
 
+        return path;
+    }
+
+    /// <summary>Waits until a stream's recording has become one video, and downloads its source.</summary>
+    public static async Task<string> RecordingAsync(this TestStore store, string id, TimeSpan within)
+    {
+        await Poll.UntilAsync(() => store.SessionAsync(id, "state"), state => state == "closed", within, "the recording");
+        var videoId = Guid.Parse((await store.StreamAsync(id, "video_id"))!);
+        Assert.Equal(1, await store.ScalarAsync<long>("select count(*) from jobs where video_id = $1 and kind = 'ingest'", videoId));
+        var path = Path.Combine(Sources.NewFolder("recording"), "source.ts");
+        Assert.True(await store.Get<ObjectStore>().DownloadAsync(ObjectKeys.Source(videoId), path, Ct));
+        Assert.Equal(new FileInfo(path).Length, await store.ScalarAsync<long>("select source_bytes from videos where id = $1", videoId));
         return path;
     }
 

@@ -1,0 +1,92 @@
+using System.Globalization;
+using Lifecycle.Contracts.Storage;
+using Lifecycle.Store.Objects;
+using Processing.Worker.Live;
+using Testing.Media;
+
+namespace Worker.Tests.Live;
+
+/// <summary>Tests how a worker turns the stored pieces of a finished broadcast into a video, without waiting for a broadcast.</summary>
+public sealed class RecordingTests(Servers servers)
+{
+    private const int Seconds = 2;
+
+    private static readonly TimeSpan _patience = Timely.Within(30);
+
+    /// <param name="generations">What each connection had: sound, silence that the worker filled in, or only a picture.</param>
+    [Theory]
+    [InlineData("sound picture sound", true)]
+    [InlineData("silence silence", false, Traits = ["Category", "Thorough"])]
+    public async Task Generations_follow_each_other_and_have_sound_throughout_or_not_at_all(string generations, bool hasSound)
+    {
+        await using var store = await servers.CreateStoreAsync(Ct);
+        var kinds = generations.Split(' ');
+        var id = await EndedAsync(store, kinds);
+        await using var worker = WorkerProcess.Start(store);
+        var source = await store.RecordingAsync(id, _patience);
+
+        var (pictures, sound) = (await TimesAsync(source, "v"), await TimesAsync(source, "a"));
+        Assert.Equal(kinds.Length * Seconds * 25, pictures.Count);
+        Assert.Equal(hasSound, sound.Count > 0);
+        Assert.All(pictures.Zip(pictures.Skip(1)), pair => Assert.InRange(pair.Second - pair.First, 0.01, 0.2));
+        Assert.All(sound.Zip(sound.Skip(1)), pair => Assert.InRange(pair.Second - pair.First, 0, 0.2));
+    }
+
+    [Fact]
+    public async Task A_recording_with_a_missing_piece_spends_an_attempt_and_becomes_no_video()
+    {
+        await using var store = await servers.CreateStoreAsync(Ct);
+        var id = await EndedAsync(store, ["sound"]);
+        await store.Get<ObjectStore>().DeleteAsync([await store.ScalarAsync<string>("select max(object_key) from live_recordings")], Ct);
+        await using var worker = WorkerProcess.Start(store);
+        await Poll.UntilAsync(() => store.SessionAsync(id, "attempt"), attempt => attempt == "2", _patience, "the first attempt's end");
+        Assert.Equal("A piece of the recording is missing from the store.", await store.SessionAsync(id, "recording_error"));
+        Assert.Equal(0, await store.ScalarAsync<long>("select count(*) from videos"));
+    }
+
+    /// <summary>Stores each generation in two pieces, and ends the stream.</summary>
+    private static async Task<string> EndedAsync(TestStore store, string[] generations)
+    {
+        var id = await store.ProvisionAsync("rtmp://127.0.0.1/live/x");
+        var sequence = 0;
+        foreach (var (index, kind) in generations.Index())
+        {
+            var sound = kind == "picture" ? "" : Sources.Sine(Seconds);
+            var path = await Sources.ClipAsync(
+                $"generation-{kind}",
+                "ts",
+                Sources.Picture("25", Seconds),
+                sound,
+                "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -c:a aac"
+            );
+            var content = await File.ReadAllBytesAsync(path, Ct);
+            foreach (var piece in content.Chunk((content.Length / 2) + 1))
+            {
+                var key = ObjectKeys.StreamOutput(id, 1, $"{(kind == "silence" ? RecordingJoiner.Mute : "input")}-{++sequence}.ts");
+                await store.Get<ObjectStore>().PutAsync(key, new MemoryStream(piece), Ct);
+                await store.ExecuteAsync(
+                    "insert into live_recordings (stream_id, sequence, generation, object_key, bytes) values ($1, $2, $3, $4, $5)",
+                    id,
+                    sequence,
+                    index + 1,
+                    key,
+                    piece.Length
+                );
+            }
+        }
+
+        await store.TellReadyAsync(id);
+        await store.ExecuteAsync("update streams set status = 'COMPLETE'");
+        await store.ExecuteAsync("update live_sessions set state = 'recording'");
+        return id;
+    }
+
+    /// <returns>When each packet is decoded, in seconds.</returns>
+    private static async Task<List<double>> TimesAsync(string path, string stream) =>
+        [
+            .. (await Tool.ProbeAsync(path, stream, "packet=dts_time"))
+                .Select(line => line.TrimEnd(','))
+                .Where(time => time.Length > 0)
+                .Select(time => double.Parse(time, CultureInfo.InvariantCulture)),
+        ];
+}
