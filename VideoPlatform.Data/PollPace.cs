@@ -6,13 +6,19 @@ namespace VideoPlatform.Data;
 /// </summary>
 public sealed class PollPace(TimeProvider time)
 {
-    private static readonly TimeSpan _quietInterval = TimeSpan.FromSeconds(10);
+    private const int QuietFactor = 6;
+
+    private static readonly TimeSpan _minQuiet = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan _maxQuiet = TimeSpan.FromMinutes(1);
 
     private TaskCompletionSource _change = New();
     private volatile bool _isQuiet;
 
     /// <summary>Ends at the first change after it was read.</summary>
     public Task Change => Volatile.Read(ref _change).Task;
+
+    /// <summary>Whether nothing has changed for a while.</summary>
+    public bool IsQuiet => _isQuiet;
 
     /// <summary>Notes that nothing has changed for a while.</summary>
     public void SetQuiet() => _isQuiet = true;
@@ -24,19 +30,22 @@ public sealed class PollPace(TimeProvider time)
         Interlocked.Exchange(ref _change, New()).TrySetResult();
     }
 
-    /// <returns>The interval of a poll, or ten seconds if that is longer and nothing happens.</returns>
-    public TimeSpan Of(TimeSpan interval) => _isQuiet && interval < _quietInterval ? _quietInterval : interval;
+    /// <returns>
+    /// The interval of a poll. While nothing happens, one below a minute is six times as long, but between ten seconds and a minute.
+    /// </returns>
+    public TimeSpan Of(TimeSpan interval) =>
+        _isQuiet && interval < _maxQuiet ? new(Math.Clamp(QuietFactor * interval.Ticks, _minQuiet.Ticks, _maxQuiet.Ticks)) : interval;
 
     /// <summary>
-    /// Prolongs a poll's interval that has just passed. Returns immediately, or, while nothing happens, at the next change or after ten
-    /// seconds.
+    /// Prolongs a poll's interval that has just passed. Returns immediately, or, while nothing happens, at the next change or after the
+    /// longer interval.
     /// </summary>
     public async Task RestAsync(TimeSpan interval, CancellationToken ct)
     {
         var change = Change; // read first, so that no change is missed
-        if (Of(interval) > interval)
+        if (Of(interval) is var longer && longer > interval)
         {
-            await change.WaitAsync(_quietInterval, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await change.WaitAsync(longer, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             ct.ThrowIfCancellationRequested();
         }
     }

@@ -15,7 +15,11 @@ public sealed partial class ObjectCleanup(LifecycleDatabase database, ObjectStor
 
     public async Task PassAsync(CancellationToken ct)
     {
-        for (var i = 0; i < Batch && await SweepNextAsync(ct); i++) { }
+        // Usually nothing is due, and this saves the transaction.
+        if (await database.Source.ScalarAsync<bool>("select coalesce(min(due) < now(), false) from sweeps", [], ct))
+        {
+            for (var i = 0; i < Batch && await SweepNextAsync(ct); i++) { }
+        }
     }
 
     private async Task<bool> SweepNextAsync(CancellationToken ct)

@@ -56,23 +56,28 @@ public sealed partial class OutboxRelay(
         );
         while (true)
         {
-            int sent;
             try
             {
-                sent = await PassAsync(channel, ct);
+                if (await PassAsync(channel, ct) < Limits.OutboxBatch)
+                {
+                    await WaitForRowsAsync(ct);
+                }
             }
             catch (NpgsqlException exception)
             {
                 Log.DatabaseAway(logger, exception.Message);
                 await Task.Delay(_poll, time, ct);
-                continue;
-            }
-
-            if (sent < Limits.OutboxBatch)
-            {
-                await signal.WaitAsync(pace.Of(_poll), ct);
             }
         }
+    }
+
+    /// <summary>Polls with one statement. A pass needs three, because of its transaction.</summary>
+    private async Task WaitForRowsAsync(CancellationToken ct)
+    {
+        while (
+            !await signal.WaitAsync(pace.Of(_poll), ct)
+            && !await database.Source.ScalarAsync<bool>("select min(id) is not null from outbox", [], ct)
+        ) { }
     }
 
     private async Task<int> PassAsync(IChannel channel, CancellationToken ct)

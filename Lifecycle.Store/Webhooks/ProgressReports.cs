@@ -17,6 +17,11 @@ public sealed class ProgressReports(LifecycleDatabase database, WebhookSignal si
 
     public async Task PassAsync(CancellationToken ct)
     {
+        if (!await HasWorkAsync(ct))
+        {
+            return;
+        }
+
         await using var transaction = await database.BeginAsync(ct);
         var connection = transaction.Connection;
         if (!await connection.ScalarAsync<bool>("select pg_try_advisory_xact_lock($1)", [AdvisoryLock], ct))
@@ -33,6 +38,16 @@ public sealed class ProgressReports(LifecycleDatabase database, WebhookSignal si
         await transaction.CommitAsync(ct);
         signal.Set();
     }
+
+    private Task<bool> HasWorkAsync(CancellationToken ct) =>
+        database.Source.ScalarAsync<bool>(
+            """
+            select exists (select from jobs where state = 'processing')
+                or exists (select from webhook_deliveries where state = 'pending' and job_id is not null)
+            """,
+            [],
+            ct
+        );
 
     /// <summary>Supersedes the pending progress of jobs that have ended, because their end is reported separately.</summary>
     private static Task OutdateAsync(NpgsqlConnection connection, CancellationToken ct) =>

@@ -1,3 +1,5 @@
+using System.Data;
+
 namespace Lifecycle.Store.Workers;
 
 /// <summary>Holds this process's worker id (<c>worker-N</c>) while its database connection is open.</summary>
@@ -16,21 +18,20 @@ public sealed class WorkerIdentity(NpgsqlDataSource source) : IAsyncDisposable
 
     public Guid Instance { get; } = Guid.CreateVersion7();
 
+    /// <summary>The id that this process took last, or <see langword="null"/> before the first.</summary>
+    public string? LastId => _ordinal is null ? null : Id;
+
+    private string Id => $"worker-{_ordinal}";
+
     /// <summary>
     /// Returns the worker's id. If the connection was lost, claims an id again and keeps the old one if it is still free.
     /// </summary>
-    public async Task<string> GetAsync(CancellationToken ct)
-    {
-        await _gate.WaitAsync(ct);
-        try
-        {
-            return await TakeAsync(ct);
-        }
-        finally
-        {
-            _gate.Release();
-        }
-    }
+    public Task<string> GetAsync(CancellationToken ct) => UseAsync(connection => connection.ExecuteAsync("select 1", [], ct), ct);
+
+    /// <summary>Records a heartbeat over the connection that holds the id. So it is never recorded under an id that was lost.</summary>
+    /// <returns>The worker's id, as from <see cref="GetAsync"/>.</returns>
+    public Task<string> BeatAsync(WorkerHeartbeat beat, CancellationToken ct) =>
+        UseAsync(connection => WorkerRegistry.RecordHeartbeatAsync(connection, Id, Instance, beat, ct), ct);
 
     public async ValueTask DisposeAsync()
     {
@@ -38,13 +39,26 @@ public sealed class WorkerIdentity(NpgsqlDataSource source) : IAsyncDisposable
         _gate.Dispose();
     }
 
-    private async Task<string> TakeAsync(CancellationToken ct)
+    private async Task<string> UseAsync(Func<NpgsqlConnection, Task> statement, CancellationToken ct)
     {
-        if (_connection is not null && await IsAliveAsync(_connection, ct))
+        await _gate.WaitAsync(ct);
+        try
         {
-            return $"worker-{_ordinal}";
-        }
+            if (_connection is null || !await TryAsync(statement, _connection))
+            {
+                await statement(await TakeAsync(ct));
+            }
 
+            return Id;
+        }
+        finally
+        {
+            _gate.Release();
+        }
+    }
+
+    private async Task<NpgsqlConnection> TakeAsync(CancellationToken ct)
+    {
         await ReleaseAsync();
         var connection = await source.OpenConnectionAsync(ct);
         try
@@ -58,7 +72,7 @@ public sealed class WorkerIdentity(NpgsqlDataSource source) : IAsyncDisposable
             throw;
         }
 
-        return $"worker-{_ordinal}";
+        return connection;
     }
 
     private async Task<int> LockAsync(NpgsqlConnection connection, CancellationToken ct)
@@ -90,13 +104,16 @@ public sealed class WorkerIdentity(NpgsqlDataSource source) : IAsyncDisposable
         await connection.DisposeAsync();
     }
 
-    private static async Task<bool> IsAliveAsync(NpgsqlConnection connection, CancellationToken ct)
+    /// <returns>False if the connection is lost.</returns>
+    private static async Task<bool> TryAsync(Func<NpgsqlConnection, Task> statement, NpgsqlConnection connection)
     {
         try
         {
-            return await connection.ScalarAsync<int>("select 1", [], ct) == 1;
+            await statement(connection);
+            return true;
         }
-        catch (Exception exception) when (exception is NpgsqlException or InvalidOperationException) // the latter if it is already closed
+        catch (Exception exception)
+            when (exception is NpgsqlException or InvalidOperationException && connection.State != ConnectionState.Open)
         {
             return false;
         }

@@ -10,6 +10,10 @@ public static class WorkerStoreServices
 /// <param name="Status">IDLE, BUSY or OFFLINE.</param>
 public sealed record WorkerView(string Id, string Status);
 
+/// <param name="Encoders">The video encoders of the worker's ffmpeg.</param>
+/// <param name="LivePixelsPerSecond">What one slot encodes in real time, or <see langword="null"/> if it has not been measured yet.</param>
+public sealed record WorkerHeartbeat(int Slots, int Busy, IReadOnlyCollection<string> Encoders, long? LivePixelsPerSecond);
+
 /// <summary>
 /// Tracks the workers of the pool. A worker's id is the lowest ordinal whose advisory lock is free. The lock ends with the connection, so a
 /// restarted worker gets its old id back immediately, and two running workers never share one.
@@ -23,25 +27,20 @@ public sealed class WorkerRegistry(LifecycleDatabase database)
 
     internal static readonly TimeSpan ForgottenAfter = TimeSpan.FromMinutes(10);
 
-    /// <param name="encoders">The video encoders of the worker's ffmpeg.</param>
-    /// <param name="livePixelsPerSecond">What one slot encodes in real time, or <see langword="null"/> if it has not been measured
-    /// yet.</param>
-    public Task RecordHeartbeatAsync(
+    public static Task RecordHeartbeatAsync(
+        NpgsqlConnection connection,
         string id,
         Guid instance,
-        int slots,
-        int busy,
-        IReadOnlyCollection<string> encoders,
-        long? livePixelsPerSecond,
+        WorkerHeartbeat beat,
         CancellationToken ct
     ) =>
-        database.Source.ExecuteAsync(
+        connection.ExecuteAsync(
             """
             insert into workers (id, instance, slots, busy, encoders, live_pixels_per_second) values ($1, $2, $3, $4, $5, $6)
             on conflict (id) do update set instance = excluded.instance, slots = excluded.slots, busy = excluded.busy,
                 encoders = excluded.encoders, live_pixels_per_second = excluded.live_pixels_per_second, last_seen = now()
             """,
-            [id, instance, slots, busy, encoders.ToArray(), livePixelsPerSecond],
+            [id, instance, beat.Slots, beat.Busy, beat.Encoders.ToArray(), beat.LivePixelsPerSecond],
             ct
         );
 

@@ -57,7 +57,7 @@ internal static class DistributionServices
                 (deletions, ct) => deletions.ApplyAsync(ct),
                 isKept: true
             )
-            .AddPeriodicService<ChunkStoreDeletions>("chunk removal", TimeSpan.FromSeconds(5), (deletions, ct) =>
+            .AddPeriodicService<ChunkStoreDeletions>("chunk removal", TimeSpan.FromSeconds(2), (deletions, ct) =>
                 deletions.RemoveAsync(ct)
             );
     }

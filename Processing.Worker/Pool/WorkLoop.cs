@@ -26,7 +26,6 @@ public sealed partial class WorkLoop(
     private static readonly TimeSpan _leaveWithin = TimeSpan.FromSeconds(3);
 
     private readonly List<Task> _running = [];
-    private string? _id;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -57,7 +56,7 @@ public sealed partial class WorkLoop(
         using CancellationTokenSource within = new(_leaveWithin, time);
         try
         {
-            if (_id is { } id)
+            if (identity.LastId is { } id)
             {
                 await registry.LeaveAsync(id, identity.Instance, within.Token);
             }
@@ -111,7 +110,11 @@ public sealed partial class WorkLoop(
     {
         try
         {
-            return await queue.ClaimAsync(await identity.GetAsync(ct), room, ct);
+            // A claim that finds nothing takes five statements.
+            if (!pace.IsQuiet || await queue.DepthAsync(ct) > 0)
+            {
+                return await queue.ClaimAsync(await identity.GetAsync(ct), room, ct);
+            }
         }
         catch (Exception exception) when (Outages.IsOutage(exception))
         {
@@ -139,16 +142,7 @@ public sealed partial class WorkLoop(
                         continue;
                     }
 
-                    _id = await identity.GetAsync(ct);
-                    await registry.RecordHeartbeatAsync(
-                        _id,
-                        identity.Instance,
-                        slots.Total,
-                        slots.Busy,
-                        fitness.Encoders,
-                        slots.LivePixelsPerSecond,
-                        ct
-                    );
+                    await identity.BeatAsync(new(slots.Total, slots.Busy, fitness.Encoders, slots.LivePixelsPerSecond), ct);
                 }
                 catch (Exception exception) when (Outages.IsOutage(exception))
                 {

@@ -19,6 +19,9 @@ public sealed partial class WorkerFitness(
     private static readonly TimeSpan _every = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan _everyWhileUnfit = TimeSpan.FromSeconds(1);
 
+    /// <summary>Starting ffmpeg costs a tenth of a second. If it breaks meanwhile, the first task that fails has it checked.</summary>
+    private static readonly TimeSpan _ffmpegEvery = TimeSpan.FromMinutes(10);
+
     /// <summary>S3 rejects requests with a clock error of 15 minutes.</summary>
     private static readonly TimeSpan _maxClockError = TimeSpan.FromMinutes(5);
 
@@ -29,6 +32,7 @@ public sealed partial class WorkerFitness(
     private volatile bool _isDraining;
     private string? _fault = "it has not been checked yet";
     private long _checkedAt;
+    private long _ffmpegSeenAt;
     private long _storeSeenAt = time.GetTimestamp();
 
     /// <summary>What is wrong with this worker, or <see langword="null"/>.</summary>
@@ -39,15 +43,29 @@ public sealed partial class WorkerFitness(
 
     /// <returns><see cref="Fault"/>, after another check if the last one is old.</returns>
     public async Task<string?> CheckIfOldAsync(CancellationToken ct) =>
-        time.GetElapsedTime(_checkedAt) < (Fault is null ? _every : _everyWhileUnfit) ? Fault : await CheckAsync(ct);
+        time.GetElapsedTime(_checkedAt) < (Fault is null ? _every : _everyWhileUnfit)
+            ? Fault
+            : await CheckAsync(runsFfmpeg: time.GetElapsedTime(_ffmpegSeenAt) > _ffmpegEvery, ct);
 
-    public async Task<string?> CheckAsync(CancellationToken ct)
+    /// <returns><see cref="Fault"/>, after a check of everything.</returns>
+    public Task<string?> CheckAsync(CancellationToken ct) => CheckAsync(runsFfmpeg: true, ct);
+
+    /// <summary>Lets the worker claim nothing more, until it is restarted. Its running tasks and broadcasts continue.</summary>
+    public Task DrainAsync(CancellationToken ct)
+    {
+        _isDraining = true;
+        return CheckAsync(ct);
+    }
+
+    public void Dispose() => _one.Dispose();
+
+    private async Task<string?> CheckAsync(bool runsFfmpeg, CancellationToken ct)
     {
         await _one.WaitAsync(ct);
         try
         {
             var before = Fault;
-            var fault = await FindFaultAsync(ct);
+            var fault = await FindFaultAsync(runsFfmpeg || before is not null, ct);
             Volatile.Write(ref _fault, fault);
             _checkedAt = time.GetTimestamp();
             if (fault is not null && fault != before)
@@ -67,16 +85,7 @@ public sealed partial class WorkerFitness(
         }
     }
 
-    /// <summary>Lets the worker claim nothing more, until it is restarted. Its running tasks and broadcasts continue.</summary>
-    public Task DrainAsync(CancellationToken ct)
-    {
-        _isDraining = true;
-        return CheckAsync(ct);
-    }
-
-    public void Dispose() => _one.Dispose();
-
-    private async Task<string?> FindFaultAsync(CancellationToken ct)
+    private async Task<string?> FindFaultAsync(bool runsFfmpeg, CancellationToken ct)
     {
         if (_isDraining)
         {
@@ -90,7 +99,11 @@ public sealed partial class WorkerFitness(
 
         try
         {
-            Encoders = await encoders.ReadAsync(ct);
+            if (runsFfmpeg)
+            {
+                (Encoders, _ffmpegSeenAt) = (await encoders.ReadAsync(ct), time.GetTimestamp());
+            }
+
             if (Encoders.Count == 0)
             {
                 return "its ffmpeg has no video encoders";

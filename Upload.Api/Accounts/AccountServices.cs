@@ -14,7 +14,7 @@ public static class AccountServices
             .AddSingleton<PasswordCheck>()
             .AddSingleton<RegistrationGuard>()
             .AddSingleton<ClosedAccounts>()
-            .AddPeriodicService<ClosedAccounts>("removal of closed accounts", TimeSpan.FromSeconds(5), (accounts, ct) =>
+            .AddPeriodicService<ClosedAccounts>("removal of closed accounts", TimeSpan.FromSeconds(2), (accounts, ct) =>
                 accounts.PassAsync(ct)
             )
             .AddHostedService<AdminAccount>();

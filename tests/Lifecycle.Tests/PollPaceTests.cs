@@ -21,7 +21,7 @@ public sealed class PollPaceTests(Servers servers)
         Assert.Equal(_second, pace.Of(_second));
 
         pace.SetQuiet();
-        Assert.InRange(pace.Of(_second), 2 * _second, _minute);
+        Assert.Equal([10, 30, 60, 600], ((int[])[1, 5, 20, 600]).Select(seconds => pace.Of(seconds * _second).TotalSeconds));
         Assert.Equal(_minute, pace.Of(_minute));
         Assert.True(pace.RestAsync(_minute, Ct).IsCompletedSuccessfully);
         var (change, resting) = (pace.Change, pace.RestAsync(_second, Ct));

@@ -36,13 +36,20 @@ public sealed class WorkerTests(Servers servers) : IAsyncLifetime
     {
         await using WorkerIdentity worker = new(_store.Database.Source);
         Assert.Equal("worker-0", await worker.GetAsync(Ct));
-        await _store.ExecuteAsync(
-            """
-            select pg_terminate_backend(pid, 10000) from pg_locks
-            where locktype = 'advisory' and database = (select oid from pg_database where datname = current_database())
-            """
-        );
+        await BreakConnectionsAsync();
         Assert.Equal("worker-0", await worker.GetAsync(Ct));
+    }
+
+    [Fact]
+    public async Task A_heartbeat_is_not_recorded_under_an_id_that_another_worker_has_taken()
+    {
+        await using WorkerIdentity first = new(_store.Database.Source);
+        await using WorkerIdentity second = new(_store.Database.Source);
+        Assert.Equal("worker-0", await first.BeatAsync(new(1, 1, [], null), Ct));
+        await BreakConnectionsAsync();
+        Assert.Equal("worker-0", await second.BeatAsync(new(1, 0, [], null), Ct));
+        Assert.Equal("worker-1", await first.BeatAsync(new(1, 1, [], null), Ct));
+        Assert.Equal([new("worker-0", "IDLE"), new("worker-1", "BUSY")], await _store.Get<WorkerRegistry>().ListAsync(Ct));
     }
 
     [Fact]
@@ -64,8 +71,9 @@ public sealed class WorkerTests(Servers servers) : IAsyncLifetime
     {
         var registry = _store.Get<WorkerRegistry>();
         var (left, lost) = (Guid.CreateVersion7(), Guid.CreateVersion7());
-        await registry.RecordHeartbeatAsync("worker-0", left, 1, 0, ["libx264"], null, Ct);
-        await registry.RecordHeartbeatAsync("worker-1", lost, 1, 1, [], null, Ct);
+        await using var connection = await _store.Database.Source.OpenConnectionAsync(Ct);
+        await WorkerRegistry.RecordHeartbeatAsync(connection, "worker-0", left, new(1, 0, ["libx264"], null), Ct);
+        await WorkerRegistry.RecordHeartbeatAsync(connection, "worker-1", lost, new(1, 1, [], null), Ct);
         await registry.LeaveAsync("worker-0", lost, Ct); // has no effect: the row belongs to the other one
         Assert.Equal([new("worker-0", "IDLE"), new("worker-1", "BUSY")], await registry.ListAsync(Ct));
 
@@ -101,4 +109,12 @@ public sealed class WorkerTests(Servers servers) : IAsyncLifetime
             .WaitAsync(TimeSpan.FromSeconds(30), Ct);
         Assert.Equal(2, sessions);
     }
+
+    private Task<int> BreakConnectionsAsync() =>
+        _store.ExecuteAsync(
+            """
+            select pg_terminate_backend(pid, 10000) from pg_locks
+            where locktype = 'advisory' and database = (select oid from pg_database where datname = current_database())
+            """
+        );
 }

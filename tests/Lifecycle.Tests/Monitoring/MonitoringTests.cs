@@ -371,7 +371,8 @@ public sealed class MonitoringTests(SharedStore shared) : IClassFixture<SharedSt
         string[] beating = [.. Enumerable.Range(0, healthy).Select(i => $"worker-{known + i}")];
         foreach (var worker in beating)
         {
-            await _store.Get<WorkerRegistry>().RecordHeartbeatAsync(worker, Guid.NewGuid(), 1, 0, [], null, Ct);
+            await using var connection = await _store.Database.Source.OpenConnectionAsync(Ct);
+            await WorkerRegistry.RecordHeartbeatAsync(connection, worker, Guid.NewGuid(), new(1, 0, [], null), Ct);
         }
 
         // These stay healthy, however long the test takes.
