@@ -24,6 +24,9 @@ internal static class ChunkPlanner
 
     private const double SafeSeekMarginSeconds = 30;
 
+    /// <summary>Keeps a seek position from being rounded to a time before its key frame.</summary>
+    private const double RoundingSeconds = 0.001;
+
     /// <summary>Work for a decoded pixel relative to an encoded one, measured with the preset veryfast.</summary>
     private const double DecodeWeight = 0.2;
 
@@ -70,6 +73,10 @@ internal static class ChunkPlanner
                 var start = frames.Ticks[firstFrame] - originTicks;
                 var next = firstFrame + frameCount < frames.Count ? frames.Ticks[firstFrame + frameCount] - originTicks : long.MaxValue;
                 var seek = VideoPlan.SecondsOf(frames.Ticks[firstFrame]) - startSeconds;
+                // With the margin, a chunk that begins at a key frame would decode the whole group of pictures before it.
+                var usual = frames.KeyFrameFor(frames.Ticks[firstFrame]) is { } key
+                    ? Math.Max(seek - SeekMarginSeconds, VideoPlan.SecondsOf(key) - startSeconds + RoundingSeconds)
+                    : seek - SeekMarginSeconds;
                 // A demuxer can fail to find anything before the first frame.
                 var least = Math.Max(SeekMarginSeconds, VideoPlan.SecondsOf(frames.First) - startSeconds);
                 chunks.Add(
@@ -77,7 +84,7 @@ internal static class ChunkPlanner
                         chunks.Count,
                         segment,
                         count,
-                        SeekTo(seek - SeekMarginSeconds, least),
+                        SeekTo(usual, least),
                         SeekTo(seek - SafeSeekMarginSeconds, least),
                         frameCount,
                         Math.Round(frameCount * (PixelsOf(renditions) + (DecodeWeight * sourcePixels)) / 1e6, 1),

@@ -44,6 +44,18 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
     /// <summary>Source time of the first frame, even if <see cref="Shown"/> has moved it to the origin.</summary>
     public long First { get; private init; } = Ticks[0];
 
+    /// <summary>Times of the key frames, if a seek to such a time is known to find that frame. Otherwise empty.</summary>
+    public long[] KeyFrames { get; init; } = [];
+
+    /// <summary>Returns the last of the <see cref="KeyFrames"/> at or before a time.</summary>
+    public long? KeyFrameFor(long time) =>
+        Array.BinarySearch(KeyFrames, time) switch
+        {
+            >= 0 => time,
+            ~0 => null,
+            var after => KeyFrames[~after - 1],
+        };
+
     public static FrameTimes? From(StreamTimes times)
     {
         if (times.Count == 0)

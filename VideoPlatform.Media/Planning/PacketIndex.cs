@@ -41,6 +41,7 @@ internal static class PacketIndex
     {
         var streams = probe.Raw.Streams.ToDictionary(stream => stream.Index, stream => new StreamTimes(TimeBase.Of(stream), maxFrames));
         var video = probe.Video;
+        List<long> keyFrames = [];
         await prober.ReadAsync(
             path,
             probe.Demuxer,
@@ -56,6 +57,10 @@ internal static class PacketIndex
                 if (!fields[4].Contains('D'))
                 {
                     times.Add(fields[1], fields[2], keep: index == video?.Index);
+                    if (index == video?.Index && fields[4].Contains('K') && long.TryParse(fields[1], out var time))
+                    {
+                        keyFrames.Add(times.Base.ToTicks(time));
+                    }
                 }
             },
             ct
@@ -73,7 +78,12 @@ internal static class PacketIndex
         var isInterlaced = video.IsInterlaced || (await sampling)?.IsInterlaced == true;
         if (packets.MissingTimes == 0 && !isInterlaced && _onePacketOneFrame.Contains(video.CodecName!))
         {
-            return new SourceIndex(FrameTimes.From(packets), streams);
+            // An MP4 has an index of all frames. These two decoders leave out the frames that they cannot decode from where they started,
+            // so that a wrong flag is noticed.
+            var found = FrameTimes.From(packets);
+            return found is { Repeated: 0, Strays: 0 } && probe.Demuxer == "mov" && video.CodecName is "h264" or "hevc"
+                ? new SourceIndex(found with { KeyFrames = [.. keyFrames.Order()] }, streams)
+                : new SourceIndex(found, streams);
         }
 
         var frames = new StreamTimes(packets.Base, maxFrames);
