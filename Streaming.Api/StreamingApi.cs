@@ -59,6 +59,7 @@ public static class StreamingApi
             );
 
         var app = builder.Build();
+        app.UseCachePadding();
         // Even without an Origin, because the gateway caches answers for all clients.
         app.UseCorsRules("GET, HEAD", "Content-Length, Content-Range, Accept-Ranges, ETag, Retry-After, Age, Date", under: "/stream");
         app.UseServiceDefaults();

@@ -5,6 +5,7 @@ using Aspire.Hosting.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using VideoPlatform.ServiceDefaults;
 
 namespace AppHost.Tests;
 
@@ -41,11 +42,19 @@ public sealed class GatewayFixture : IAsyncLifetime
     /// <summary>A client of the gateway's uploader port.</summary>
     public HttpClient Uploader { get; private set; } = new();
 
+    /// <summary>The files in the gateway's cache.</summary>
+    public IEnumerable<FileInfo> Cached =>
+        new DirectoryInfo(_run!.StateFolder)
+            .GetDirectories("segments", SearchOption.AllDirectories)
+            .Single()
+            .EnumerateFiles("*", SearchOption.AllDirectories);
+
     public async ValueTask InitializeAsync()
     {
         List<Uri[]> addresses = [];
         foreach (var (replica, number) in _replicas.Select((r, i) => (r, i)))
         {
+            replica.UseCachePadding();
             replica.UseWebSockets();
             replica.Run(context =>
             {
