@@ -54,7 +54,7 @@ public sealed class MetadataOptions
     [Range(1, 1024)]
     public int ConcurrentProbes { get; set; } = 16;
 
-    /// <summary>Interval of repairs, audits, conversions and removals.</summary>
+    /// <summary>Interval of repairs and audits. Twice as long for removals and reconciliation, three times for conversions.</summary>
     [Range(0.1, 60)]
     public double RepairSeconds { get; set; } = 5;
 

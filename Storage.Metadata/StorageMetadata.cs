@@ -14,7 +14,6 @@ public static class StorageMetadata
     private const int DatabaseConnections = 48;
 
     private static readonly TimeSpan _orphansEvery = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan _reconcileEvery = TimeSpan.FromSeconds(5);
 
     public static WebApplication Build(string[] args)
     {
@@ -39,6 +38,7 @@ public static class StorageMetadata
         // 3. Nodes and their health.
         services
             .AddSingleton<NodeRegistry>()
+            .AddSingleton<NodeHeartbeats>()
             .AddSingleton<NodeDirectory>()
             .AddSingleton<NodeClient>()
             .AddSingleton<NodeProber>()
@@ -66,9 +66,7 @@ public static class StorageMetadata
             .AddSingleton<Reconciliation>()
             .AddSingleton<ConsensusStates>()
             .AddSingleton<ChunkReads>();
-        services.AddPeriodicService<Reconciliation>("reconciliation", _reconcileEvery, (reconciliation, ct) =>
-            reconciliation.PassAsync(ct)
-        );
+        AddJob<Reconciliation>(services, "reconciliation", intervals: 2, (reconciliation, ct) => reconciliation.PassAsync(ct));
         services.AddPeriodicService<VideoDeletion>("removal of strays", _orphansEvery, (deletion, ct) => deletion.DeleteOrphansAsync(ct));
 
         // 5. Copies: repair, audit, conversion and removal.
@@ -79,12 +77,10 @@ public static class StorageMetadata
             .AddSingleton<Repairs>()
             .AddSingleton<Audit>();
         services.AddSingleton<RedundancyStore>().AddSingleton<Conversions>();
-        AddLed<Repairs>(services, "repair", (repairs, ct) => repairs.PassAsync(ct));
-        AddLed<Audit>(services, "audit", (audit, ct) => audit.PassAsync(ct));
-        AddLed<Conversions>(services, "conversion", (conversions, ct) => conversions.PassAsync(ct));
-        services.AddPeriodicService<RemovalQueue>("removal", Every(settings => settings.RepairSeconds), (removals, ct) =>
-            removals.PassAsync(ct)
-        );
+        AddJob<Repairs>(services, "repair", intervals: 1, (repairs, ct) => repairs.PassAsync(ct));
+        AddJob<Audit>(services, "audit", intervals: 1, (audit, ct) => audit.PassAsync(ct));
+        AddJob<Conversions>(services, "conversion", intervals: 3, (conversions, ct) => conversions.PassAsync(ct));
+        AddJob<RemovalQueue>(services, "removal", intervals: 2, (removals, ct) => removals.PassAsync(ct));
 
         var app = builder.Build();
         app.UseCorsRules("GET, HEAD, POST, PATCH, DELETE", "*");
@@ -101,12 +97,9 @@ public static class StorageMetadata
         return app;
     }
 
-    /// <summary>Adds a periodic job that runs on one replica at a time.</summary>
-    private static void AddLed<T>(IServiceCollection services, string name, Func<T, CancellationToken, Task> pass)
-        where T : notnull =>
-        services.AddPeriodicService<IServiceProvider>(name, Every(settings => settings.RepairSeconds), (provider, ct) =>
-            provider.GetRequiredService<LeaderLock>().RunAsync(name, within => pass(provider.GetRequiredService<T>(), within), ct)
-        );
+    /// <summary>Adds a job that repeats after a multiple of <see cref="MetadataOptions.RepairSeconds"/>.</summary>
+    private static void AddJob<T>(IServiceCollection services, string name, int intervals, Func<T, CancellationToken, Task> pass)
+        where T : notnull => services.AddPeriodicService(name, Every(settings => intervals * settings.RepairSeconds), pass);
 
     private static Func<IServiceProvider, TimeSpan> Every(Func<MetadataOptions, double> seconds) =>
         provider => TimeSpan.FromSeconds(seconds(provider.GetOptions<MetadataOptions>()));

@@ -1,10 +1,11 @@
 using System.Threading.Channels;
 
-namespace Storage.Metadata.Chunks;
+namespace Storage.Metadata.Batching;
 
 /// <param name="MaxWeight">The item that reaches this weight is the last of its batch.</param>
 /// <param name="Linger">How long a batch can wait for callers that are expected.</param>
-internal sealed record BatchLimits(int MaxItems, int MaxWeight = int.MaxValue, TimeSpan Linger = default);
+/// <param name="AlwaysLingers">Whether every batch waits that long unless it is full. For callers that are in no hurry.</param>
+internal sealed record BatchLimits(int MaxItems, int MaxWeight = int.MaxValue, TimeSpan Linger = default, bool AlwaysLingers = false);
 
 /// <summary>
 /// Combines concurrent calls into batches that share a round trip and an fsync. One batch runs at a time, and the next fills up meanwhile.
@@ -85,7 +86,7 @@ internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
                 batch.Add(next);
                 weight += _weightOf(next.Item);
             }
-            else if (batch.Count >= _expected || lingered is { IsCompleted: true })
+            else if ((batch.Count >= _expected && !_bounds.AlwaysLingers) || lingered is { IsCompleted: true })
             {
                 break;
             }

@@ -1,3 +1,4 @@
+using Storage.Metadata.Batching;
 using Storage.Metadata.Database;
 
 namespace Storage.Metadata.Chunks;

@@ -39,7 +39,8 @@ internal sealed class PlacementStore(NpgsqlDataSource database)
             $"""
             with taken as (
                 update chunk_placements set audited_at = now() where chunk_id in (
-                    select chunk_id from chunk_placements where cardinality($1::text[]) = 0 or nodes && $1 order by audited_at limit $2)
+                    select chunk_id from chunk_placements where cardinality($1::text[]) = 0 or nodes && $1
+                    order by audited_at limit $2 for no key update skip locked)
                 returning *)
             select {Columns} from taken p join chunk_decisions d using (chunk_id)
             """,

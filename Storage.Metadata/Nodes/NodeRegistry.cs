@@ -49,18 +49,6 @@ internal sealed class NodeRegistry(NpgsqlDataSource database, IOptions<MetadataO
             ct
         );
 
-    /// <param name="url">The node's address, or <see langword="null"/> if it reported none.</param>
-    /// <returns><see langword="false"/> if there is no such node at this address.</returns>
-    public async Task<bool> HeartbeatAsync(string id, string? url, double diskUsagePercent, long chunkCount, CancellationToken ct) =>
-        await database.ExecuteAsync(
-            """
-            update nodes set last_heartbeat = now(), disk_usage_percent = $3, chunk_count = $4
-            where id = $1 and url = coalesce($2::text, url)
-            """,
-            [id, url, diskUsagePercent, chunkCount],
-            ct
-        ) > 0;
-
     /// <summary>Records an answered probe. Values that are <see langword="null"/> stay unchanged.</summary>
     public Task AnsweredAsync(string id, string url, double? diskUsagePercent, long? chunkCount, CancellationToken ct) =>
         database.ExecuteAsync(

@@ -86,7 +86,7 @@ internal static class NodeRoutes
         return PlainJson.Answer(new RegisteredNode("registered", id, given), NodeRouteJson.Default.RegisteredNode);
     }
 
-    private static async Task<IResult> HeartbeatAsync(string nodeId, HttpContext context, NodeRegistry registry, CancellationToken ct)
+    private static async Task<IResult> HeartbeatAsync(string nodeId, HttpContext context, NodeHeartbeats heartbeats, CancellationToken ct)
     {
         var fields = await Fields.OfBodyAsync(context);
         var (disk, chunks) = (fields.Double("disk_usage_percent", 0, 100), fields.Integer("chunk_count", 0, 1L << 53));
@@ -102,7 +102,7 @@ internal static class NodeRoutes
             return fields.Refusal;
         }
 
-        return await registry.HeartbeatAsync(nodeId, url, disk, chunks, ct)
+        return await heartbeats.RecordAsync(new(nodeId, url, disk, chunks), ct)
             ? PlainJson.Answer(new HeartbeatAnswer("ok", $"Heartbeat updated for node {nodeId}"), NodeRouteJson.Default.HeartbeatAnswer)
             : new DetailResult(Status404NotFound, "Node not found");
     }

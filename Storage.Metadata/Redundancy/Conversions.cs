@@ -15,12 +15,13 @@ internal sealed partial class Conversions(
     ChunkReads reads,
     ChunkCopies copies,
     NodeDirectory directory,
+    LeaderLock leader,
     FaultPoints faults,
     IOptions<MetadataOptions> options,
     ILogger<Conversions> logger
 )
 {
-    private const int MaxPerPass = 256;
+    private const int MaxPerPass = 768;
 
     private static readonly TimeSpan _againAfter = TimeSpan.FromSeconds(30);
 
@@ -32,15 +33,14 @@ internal sealed partial class Conversions(
         }
 
         var canCode = (await directory.CurrentAsync(ct)).Healthy.Count(node => node.HasRoom) >= ChunkLimits.TotalShards;
-        var chunks = await redundancy.ToConvertAsync(
-            TimeSpan.FromSeconds(options.Value.SettlingSeconds),
-            options.Value.CodedBelowViews,
-            canCode,
-            MaxPerPass,
+        var settling = TimeSpan.FromSeconds(options.Value.SettlingSeconds);
+        ParallelOptions bounds = new() { MaxDegreeOfParallelism = options.Value.ConcurrentRepairs, CancellationToken = ct };
+        await leader.RunAsync(
+            "conversion",
+            () => redundancy.ToConvertAsync(settling, options.Value.CodedBelowViews, canCode, MaxPerPass, ct),
+            chunks => Parallel.ForEachAsync(chunks, bounds, async (chunk, within) => await ConvertAsync(chunk.ChunkId, chunk.Mode, within)),
             ct
         );
-        ParallelOptions bounds = new() { MaxDegreeOfParallelism = options.Value.ConcurrentRepairs, CancellationToken = ct };
-        await Parallel.ForEachAsync(chunks, bounds, async (chunk, within) => await ConvertAsync(chunk.ChunkId, chunk.Mode, within));
     }
 
     private async Task ConvertAsync(string chunkId, string mode, CancellationToken ct)

@@ -8,16 +8,22 @@ namespace Storage.Metadata.Repair;
 internal sealed class LeaderLock(NpgsqlDataSource database)
 {
     /// <summary>
-    /// Does nothing while another replica holds the lock. A replica that dies loses its connection, which releases the lock.
+    /// Does the work that <paramref name="find"/> returns, unless another replica holds the lock. Takes the lock only if there is work. A
+    /// replica that dies loses its connection, which releases the lock.
     /// </summary>
-    public async Task RunAsync(string job, Func<CancellationToken, Task> pass, CancellationToken ct)
+    public async Task RunAsync<T>(string job, Func<Task<List<T>>> find, Func<List<T>, Task> work, CancellationToken ct)
     {
+        if ((await find()).Count == 0)
+        {
+            return;
+        }
+
         await using var connection = await database.OpenConnectionAsync(ct);
         try
         {
             if (await connection.ScalarAsync<bool>("select pg_try_advisory_lock(hashtext($1))", [job], ct))
             {
-                await pass(ct);
+                await work(await find()); // the last holder may have done some of it
             }
         }
         finally

@@ -43,6 +43,13 @@ internal sealed partial class RemovalQueue(
     {
         var nodes = await directory.CurrentAsync(ct);
         var living = nodes.All.Where(node => nodes.StateOf(node.Id) != NodeState.Down).Select(node => node.Id).ToArray();
+        if (
+            !await database.ScalarAsync<bool>("select exists (select from removals where due <= now() and node_id = any($1))", [living], ct)
+        )
+        {
+            return 0; // saves the statements of a transaction
+        }
+
         return await database.InTransactionAsync(
             async connection =>
             {

@@ -15,6 +15,7 @@ internal sealed partial class Repairs(
     ChunkCopies copies,
     NodeDirectory directory,
     NodeRegistry registry,
+    LeaderLock leader,
     FaultPoints faults,
     IOptions<MetadataOptions> options,
     ILogger<Repairs> logger
@@ -28,7 +29,7 @@ internal sealed partial class Repairs(
     private static readonly Gauge<int> _backlog = new Meter("VideoPlatform.Storage.Metadata").CreateGauge<int>(
         "storage.repair.backlog",
         "{chunk}",
-        $"Chunks that need repair, at most {MaxPerPass}. Reported by the replica that runs repairs."
+        $"Chunks that need repair, at most {MaxPerPass}. Every replica reports the same chunks."
     );
 
     private static readonly TimeSpan _againAfter = TimeSpan.FromSeconds(10);
@@ -37,10 +38,23 @@ internal sealed partial class Repairs(
     {
         var nodes = await directory.CurrentAsync(ct);
         string[] left = [.. nodes.All.Select(node => node.Id).Where(id => IsLeft(nodes, id))];
-        var damaged = await placements.DamagedAsync(left, nodes.Healthy.Count(), MaxPerPass, ct);
-        _backlog.Record(damaged.Count);
-        await RepairAsync(damaged.Select(placement => (placement, (IReadOnlyList<PlacedObject>)[])), ct);
-        await registry.ForgetLeftAsync(ct);
+        await leader.RunAsync(
+            "repair",
+            FindAsync,
+            damaged => RepairAsync(damaged.Select(placement => (placement, (IReadOnlyList<PlacedObject>)[])), ct),
+            ct
+        );
+        if (nodes.All.Any(node => node.IsLeaving))
+        {
+            await registry.ForgetLeftAsync(ct);
+        }
+
+        async Task<List<ChunkPlacement>> FindAsync()
+        {
+            var damaged = await placements.DamagedAsync(left, nodes.Healthy.Count(), MaxPerPass, ct);
+            _backlog.Record(damaged.Count);
+            return damaged;
+        }
     }
 
     /// <param name="damaged">Each with the objects that a healthy node turned out not to have.</param>

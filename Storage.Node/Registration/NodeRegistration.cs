@@ -34,8 +34,7 @@ public sealed partial class NodeRegistration(
 
         var metadata = MetadataClient.At(url, _within, _options.Credential);
         await ListeningAsync(stoppingToken);
-        using PeriodicTimer timer = new(TimeSpan.FromSeconds(_options.HeartbeatSeconds), time);
-        do
+        while (true)
         {
             try
             {
@@ -51,7 +50,19 @@ public sealed partial class NodeRegistration(
 
                 _isFailing = true;
             }
-        } while (await timer.WaitForNextTickAsync(stoppingToken));
+
+            await Task.Delay(UntilNextBeat(time.GetUtcNow(), TimeSpan.FromSeconds(_options.HeartbeatSeconds)), time, stoppingToken);
+        }
+    }
+
+    /// <summary>
+    /// Heartbeats are sent when the clock shows a multiple of their interval, so that the metadata service can record those of all nodes
+    /// together.
+    /// </summary>
+    internal static TimeSpan UntilNextBeat(DateTimeOffset now, TimeSpan interval)
+    {
+        var early = interval.Ticks / 50; // a timer that ends this much too soon causes no second heartbeat
+        return new(interval.Ticks + early - ((now.UtcTicks + early) % interval.Ticks));
     }
 
     private async Task TellAsync(MetadataClient metadata, string url, CancellationToken ct)

@@ -43,7 +43,7 @@ internal static class IdleBench
             var statements = await database.ListAsync(
                 $"select {group}, sum(calls)::float8 from pg_stat_statements group by 1 order by 2 desc limit 15",
                 [],
-                row => $"  {row.GetDouble(1) / period.TotalSeconds, 6:0.0}  {row.GetString(0)}",
+                row => $"  {row.GetDouble(1) / period.TotalSeconds, 6:0.00}  {row.GetString(0)}",
                 ct
             );
             statements.ForEach(Session.Print);

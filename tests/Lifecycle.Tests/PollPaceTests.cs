@@ -57,6 +57,6 @@ public sealed class PollPaceTests(Servers servers)
         await listener.StopAsync(Ct);
         Assert.False(IsQuiet());
 
-        bool IsQuiet() => pace.Of(_second) > _second;
+        bool IsQuiet() => pace.IsQuiet;
     }
 }

@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Time.Testing;
-using Storage.Metadata.Chunks;
+using Storage.Metadata.Batching;
 
 namespace Storage.Tests.Metadata;
 
