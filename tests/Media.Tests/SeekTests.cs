@@ -17,7 +17,7 @@ public sealed class SeekTests
     [InlineData("after-key", "mp4", $"{H264} -g 45", 3.601, 5.401)]
     [InlineData("far-from-key", "mp4", $"{H264} -g 110", 3, 5)]
     [InlineData("open-groups", "mp4", $"{H264} -g 50 -x264-params open-gop=1:b-adapt=0", 4.001, 6.001)]
-    [InlineData("hevc", "mp4", "-c:v libx265 -preset ultrafast -x265-params log-level=error:keyint=50:scenecut=0", 4.001, 6.001)]
+    [InlineData("hevc", "mp4", "-c:v libx265 -preset ultrafast -x265-params log-level=error:keyint=50:scenecut=0", 3, 5)]
     [InlineData("no-index", "mkv", $"{H264} -g 50", 3, 5)]
     public async Task A_chunk_starts_at_its_key_frame_and_has_the_same_bytes_as_from_the_beginning(
         string name,
