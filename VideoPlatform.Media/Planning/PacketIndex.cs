@@ -78,8 +78,8 @@ internal static class PacketIndex
         var isInterlaced = video.IsInterlaced || (await sampling)?.IsInterlaced == true;
         if (packets.MissingTimes == 0 && !isInterlaced && _onePacketOneFrame.Contains(video.CodecName!))
         {
-            // An MP4 has an index of all frames. After a frame that it wrongly calls a key frame, the H.264 decoder leaves frames out, which
-            // is noticed. The HEVC decoder shows damaged ones.
+            // An MP4 has an index of all frames. After a frame that it wrongly calls a key frame, the H.264 decoder leaves frames out,
+            // which is noticed. The HEVC decoder shows damaged ones.
             var found = FrameTimes.From(packets);
             return found is { Repeated: 0, Strays: 0 } && probe.Demuxer == "mov" && video.CodecName == "h264"
                 ? new SourceIndex(found with { KeyFrames = [.. keyFrames.Order()] }, streams)
