@@ -37,8 +37,8 @@ internal sealed class DecisionStore : IAsyncDisposable
     public DecisionStore(NpgsqlDataSource database, TimeProvider time)
     {
         _database = database;
-        _queries = new(_queryLimits, time, QueryAsync, IsOfOne);
-        _records = new(_recordLimits, time, InsertAsync, IsOfOne);
+        _queries = new(_queryLimits, time, QueryAsync, BatchFailures.IsOfOneStatement);
+        _records = new(_recordLimits, time, InsertAsync, BatchFailures.IsOfOneStatement);
     }
 
     /// <summary>
@@ -207,9 +207,6 @@ internal sealed class DecisionStore : IAsyncDisposable
         ];
 
     private static NpgsqlParameter<T> Typed<T>(T value) => new() { TypedValue = value };
-
-    /// <summary>Postgres rejects single statements, but an outage affects all of them.</summary>
-    private static bool IsOfOne(Exception exception) => exception is PostgresException;
 
     private static ChunkDecision Decision(string chunkId, NpgsqlDataReader row, int at) =>
         new(

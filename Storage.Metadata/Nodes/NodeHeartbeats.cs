@@ -16,7 +16,7 @@ internal sealed class NodeHeartbeats : IAsyncDisposable
     public NodeHeartbeats(NpgsqlDataSource database, TimeProvider time)
     {
         _database = database;
-        _batcher = new(_limits, time, UpdateAsync, isOfOne: static exception => exception is PostgresException);
+        _batcher = new(_limits, time, UpdateAsync, BatchFailures.IsOfOneStatement);
     }
 
     /// <returns><see langword="false"/> if there is no such node at this address.</returns>
@@ -26,10 +26,9 @@ internal sealed class NodeHeartbeats : IAsyncDisposable
 
     private async Task<IReadOnlyList<bool>> UpdateAsync(IReadOnlyList<ReceivedHeartbeat> heartbeats, CancellationToken ct)
     {
-        // Takes the lock of registrations first: two writers of several rows could deadlock.
         var updated = await _database.ListAsync(
-            """
-            with alone as materialized (select pg_advisory_xact_lock(hashtext('nodes')))
+            $"""
+            with alone as materialized ({NodeRegistry.LockSql})
             update nodes n set last_heartbeat = now(), disk_usage_percent = h.disk, chunk_count = h.chunks
             from alone, unnest($1::text[], $2::text[], $3::float8[], $4::bigint[]) as h (id, url, disk, chunks)
             where n.id = h.id and n.url = coalesce(h.url, n.url) returning n.id, n.url

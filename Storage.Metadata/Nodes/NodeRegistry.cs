@@ -4,6 +4,9 @@ namespace Storage.Metadata.Nodes;
 
 internal sealed class NodeRegistry(NpgsqlDataSource database, IOptions<MetadataOptions> options)
 {
+    /// <summary>Must precede a change of several nodes in its transaction: two such changes could deadlock.</summary>
+    public const string LockSql = "select pg_advisory_xact_lock(hashtext('nodes'))";
+
     private const string Select = """
         select id, url, version, greatest(last_heartbeat, last_probe), now() - greatest(last_heartbeat, last_probe),
             disk_usage_percent, chunk_count, is_native, acceptor_id, is_leaving,
@@ -22,7 +25,7 @@ internal sealed class NodeRegistry(NpgsqlDataSource database, IOptions<MetadataO
             async connection =>
             {
                 // One registration at a time: two that swap addresses could deadlock.
-                await connection.ExecuteAsync("select pg_advisory_xact_lock(hashtext('nodes'))", [], ct);
+                await connection.ExecuteAsync(LockSql, [], ct);
                 var known = await connection.FirstAsync($"{Select} where id = $1", [id], Map, ct);
                 if (
                     known is not null

@@ -41,6 +41,9 @@ internal static class PacketIndex
     {
         var streams = probe.Raw.Streams.ToDictionary(stream => stream.Index, stream => new StreamTimes(TimeBase.Of(stream), maxFrames));
         var video = probe.Video;
+        // An MP4 has an index of all frames. After a frame that it wrongly calls a key frame, the H.264 decoder leaves frames out, which is
+        // noticed. The HEVC decoder shows damaged ones.
+        var seeksExactly = probe.Demuxer == "mov" && video?.CodecName == "h264";
         List<long> keyFrames = [];
         await prober.ReadAsync(
             path,
@@ -57,7 +60,7 @@ internal static class PacketIndex
                 if (!fields[4].Contains('D'))
                 {
                     times.Add(fields[1], fields[2], keep: index == video?.Index);
-                    if (index == video?.Index && fields[4].Contains('K') && long.TryParse(fields[1], out var time))
+                    if (seeksExactly && index == video?.Index && fields[4].Contains('K') && long.TryParse(fields[1], out var time))
                     {
                         keyFrames.Add(times.Base.ToTicks(time));
                     }
@@ -78,10 +81,8 @@ internal static class PacketIndex
         var isInterlaced = video.IsInterlaced || (await sampling)?.IsInterlaced == true;
         if (packets.MissingTimes == 0 && !isInterlaced && _onePacketOneFrame.Contains(video.CodecName!))
         {
-            // An MP4 has an index of all frames. After a frame that it wrongly calls a key frame, the H.264 decoder leaves frames out,
-            // which is noticed. The HEVC decoder shows damaged ones.
             var found = FrameTimes.From(packets);
-            return found is { Repeated: 0, Strays: 0 } && probe.Demuxer == "mov" && video.CodecName == "h264"
+            return found is { Repeated: 0, Strays: 0 }
                 ? new SourceIndex(found with { KeyFrames = [.. keyFrames.Order()] }, streams)
                 : new SourceIndex(found, streams);
         }
