@@ -55,8 +55,6 @@ public sealed class Platform : IAsyncDisposable
     /// <summary>The heights of three renditions.</summary>
     private static readonly int[] _ladder = [1080, 720, 480];
 
-    private static readonly TimeSpan _startWithin = TimeSpan.FromMinutes(2);
-
     private readonly AppHostRun _run;
     private WebApplication? _member;
 
@@ -74,8 +72,6 @@ public sealed class Platform : IAsyncDisposable
 
     public static async Task<Platform> StartAsync(PlatformOptions options, Action<Platform> own, CancellationToken ct)
     {
-        using var within = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        within.CancelAfter(_startWithin);
         Platform platform = new(
             await AppHostRun.CreateAsync(
                 [
@@ -85,13 +81,12 @@ public sealed class Platform : IAsyncDisposable
                     $"--Replicas:streaming-api={options.ApiReplicas}",
                 ],
                 builder => Configure(builder, options),
-                within.Token
+                ct
             ),
             options
         );
         own(platform);
-        await platform._run.Application.StartAsync(within.Token);
-        await platform._run.HealthyAsync(within.Token);
+        await platform._run.StartAsync(ct);
         platform.Http = new() { BaseAddress = platform.Gateway, Timeout = TimeSpan.FromMinutes(5) };
         return platform;
     }

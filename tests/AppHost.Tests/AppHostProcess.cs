@@ -9,6 +9,7 @@ internal sealed class AppHostProcess : IAsyncDisposable
     private static readonly TimeSpan _endWithin = TimeSpan.FromMinutes(1);
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("apphost-");
+    private readonly PortBlock _ports = PortBlock.Reserve();
     private readonly ProductProcess _process;
 
     public AppHostProcess(params IEnumerable<string> args)
@@ -17,7 +18,7 @@ internal sealed class AppHostProcess : IAsyncDisposable
     /// <param name="program">Can be the AppHost of another version.</param>
     /// <param name="environment">Variables for it and for everything that it starts.</param>
     public AppHostProcess(string program, IEnumerable<string> args, IEnumerable<(string Name, string Value)> environment) =>
-        _process = new(program, ["--Containers=false", "--endpoints", EndpointsFile, .. args], environment);
+        _process = new(program, ["--Containers=false", _ports.Setting, "--endpoints", EndpointsFile, .. args], environment);
 
     public static string Program => Repository.ProgramOf("VideoPlatform.AppHost");
 
@@ -57,5 +58,6 @@ internal sealed class AppHostProcess : IAsyncDisposable
 
         await _process.DisposeAsync();
         _folder.Delete(recursive: true);
+        _ports.Dispose();
     }
 }

@@ -16,8 +16,7 @@ public sealed class CommandTests
             _ => { },
             Ct
         );
-        await run.Application.StartAsync(Ct);
-        await run.HealthyAsync(Ct);
+        await run.StartAsync(Ct);
         var sample = await CommandAsync(run, "load-sample");
         using var http = run.Application.CreateHttpClient("gateway", "http");
         var playlist = new Uri(sample[(sample.LastIndexOf('(') + 1)..^1]).PathAndQuery;

@@ -88,8 +88,7 @@ public sealed class GatewayFixture : IAsyncLifetime
             },
             Ct
         );
-        await _run.Application.StartAsync(Ct);
-        await _run.Application.HealthyAsync("gateway", Ct);
+        await _run.StartAsync(Ct);
         Http = _run.Application.CreateHttpClient("gateway", "http");
         Uploader = _run.Application.CreateHttpClient("gateway", "uploader");
     }

@@ -42,8 +42,7 @@ public sealed class IngestTests : IAsyncLifetime
             },
             Ct
         );
-        await _run.Application.StartAsync(Ct);
-        await _run.Application.HealthyAsync("ingest", Ct);
+        await _run.StartAsync(Ct);
         _url = $"{_run.Application.GetEndpoint("ingest", "rtmp").AbsoluteUri.TrimEnd('/')}/live";
     }
 

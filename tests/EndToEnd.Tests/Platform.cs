@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
-using System.Text;
 using System.Text.Json;
 using Aspire.Hosting;
 using Aspire.Hosting.ApplicationModel;
@@ -9,7 +8,6 @@ using Aspire.Hosting.Testing;
 using EndToEnd.Tests;
 using EndToEnd.Tests.Streaming;
 using EndToEnd.Tests.Tracing;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using VideoPlatform.Data;
 
@@ -77,9 +75,8 @@ public sealed class Platform : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        using CancellationTokenSource within = new(_startWithin);
-        await Traces.StartAsync(within.Token);
-        await Cdn.StartAsync(within.Token);
+        await Traces.StartAsync(Ct);
+        await Cdn.StartAsync(Ct);
         // ffmpeg runs as another user and must be able to reach the scratch folder.
         File.SetUnixFileMode(_folder.FullName, (UnixFileMode)0b111_001_001);
         foreach (var (name, value) in Settings())
@@ -87,9 +84,9 @@ public sealed class Platform : IAsyncLifetime
             Environment.SetEnvironmentVariable(name, value);
         }
 
-        _run = await AppHostRun.CreateAsync(["--Report:Off=false"], Configure, within.Token);
-        await Application.StartAsync(within.Token);
-        await _run.HealthyAsync(within.Token);
+        _run = await AppHostRun.CreateAsync(["--Report:Off=false"], Configure, Ct);
+        await _run.StartAsync(Ct);
+        using CancellationTokenSource within = new(_startWithin);
         Http = Application.CreateHttpClient("gateway", "http");
         Cdn.Origin = Http.BaseAddress;
         Admin = await AdminClientAsync(within.Token);
@@ -232,28 +229,14 @@ public sealed class Platform : IAsyncLifetime
             Ct
         );
 
-    public async Task<string> LogAsync(string resource, CancellationToken ct)
-    {
-        StringBuilder log = new();
-        await foreach (
-            var lines in Application.Services.GetRequiredService<ResourceLoggerService>().GetAllAsync(IdOf(resource)).WithCancellation(ct)
-        )
-        {
-            log.AppendJoin('\n', lines.Select(line => line.Content)).Append('\n');
-        }
-
-        return log.ToString();
-    }
+    public async Task<string> LogAsync(string resource, CancellationToken ct) =>
+        string.Concat((await _run!.LogAsync(resource, ct)).Select(line => $"{line}\n"));
 
     public int Pid(string resource)
     {
         Assert.True(Application.ResourceNotifications.TryGetCurrentState(resource, out var now), resource);
         return now.Pid ?? throw new InvalidOperationException($"{resource} has no process.");
     }
-
-    /// <summary>Returns the orchestrator's name of a resource, which has a suffix.</summary>
-    private string IdOf(string resource) =>
-        Application.ResourceNotifications.TryGetCurrentState(resource, out var now) ? now.ResourceId : resource;
 
     /// <summary>Logs in as the admin. Retries, because a starting replica creates the account in the background.</summary>
     private async Task<HttpClient> AdminClientAsync(CancellationToken ct)

@@ -153,9 +153,11 @@ foreach (var test in runs.SelectMany(run => run.Tests).OrderByDescending(test =>
     Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{test.Seconds, 7:0.0}  {test.Name}"));
 }
 
-foreach (var failed in runs.SelectMany(run => run.Tests).Where(test => test.Failure is not null))
+// A fixture that cannot start fails all of its tests with the same text.
+foreach (var failed in runs.SelectMany(run => run.Tests).Where(test => test.Failure is not null).GroupBy(test => test.Failure))
 {
-    Console.WriteLine($"\nFAILED {failed.Name}\n{failed.Failure}");
+    var others = failed.Count() > 1 ? $", and {failed.Count() - 1} more in the same way" : "";
+    Console.WriteLine($"\nFAILED {failed.First().Name}{others}\n{failed.Key}");
 }
 
 if (stop.IsCancellationRequested)

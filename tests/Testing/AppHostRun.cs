@@ -13,6 +13,11 @@ namespace Testing;
 /// </summary>
 public sealed class AppHostRun : IAsyncDisposable
 {
+    private const int ReportedLines = 12;
+
+    private static readonly TimeSpan _startWithin = TimeSpan.FromMinutes(3);
+
+    private readonly PortBlock _ports = PortBlock.Reserve();
     private readonly DirectoryInfo _state = Directory.CreateTempSubdirectory("videoplatform-test-");
     private DistributedApplication? _application;
 
@@ -43,6 +48,7 @@ public sealed class AppHostRun : IAsyncDisposable
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.VideoPlatform_AppHost>(
             [
                 $"--State:Folder={run._state.FullName}",
+                run._ports.Setting,
                 "--Containers=false",
                 $"--DcpPublisher:ContainerRuntime={AbsentEngine()}",
                 "--Report:Off=true",
@@ -87,6 +93,66 @@ public sealed class AppHostRun : IAsyncDisposable
     public async Task<string> ConnectionStringAsync(string name, CancellationToken ct) =>
         await Application.GetConnectionStringAsync(name, ct) ?? throw new InvalidOperationException($"{name} has no connection string.");
 
+    /// <summary>Starts everything, and waits until it is healthy.</summary>
+    /// <exception cref="TimeoutException">Names each resource that is not healthy, with its state and the end of its log.</exception>
+    public async Task StartAsync(CancellationToken ct)
+    {
+        using var within = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        within.CancelAfter(_startWithin);
+        try
+        {
+            await Application.StartAsync(within.Token);
+            await HealthyAsync(within.Token);
+        }
+        catch (OperationCanceledException exception) when (!ct.IsCancellationRequested)
+        {
+            throw new TimeoutException($"The platform is not healthy after {_startWithin}.\n{await DescribeUnhealthyAsync(ct)}", exception);
+        }
+    }
+
+    /// <summary>Describes the resources that are not healthy. Those that only wait for others come last, without a log.</summary>
+    public async Task<string> DescribeUnhealthyAsync(CancellationToken ct)
+    {
+        List<string> lines = [];
+        List<string> waiting = [];
+        foreach (var resource in Application.Services.GetRequiredService<DistributedApplicationModel>().Resources)
+        {
+            if (
+                !Application.ResourceNotifications.TryGetCurrentState(resource.Name, out var now)
+                || now.Snapshot is { HealthStatus: HealthStatus.Healthy } or { IsHidden: true }
+            )
+            {
+                continue;
+            }
+
+            if (now.Snapshot.State?.Text == KnownResourceStates.Waiting)
+            {
+                waiting.Add(resource.Name);
+                continue;
+            }
+
+            var checks = now.Snapshot.HealthReports.Select(report => $"{report.Name} is {report.Status}. {report.Description}");
+            lines.Add($"{resource.Name}: {now.Snapshot.State?.Text}. {string.Join(' ', checks)}");
+            lines.AddRange((await LogAsync(resource.Name, ct)).TakeLast(ReportedLines).Select(line => $"  {line}"));
+        }
+
+        return string.Join('\n', [.. lines, $"Waiting: {string.Join(", ", waiting)}"]);
+    }
+
+    /// <summary>Returns the lines that a resource has written.</summary>
+    public async Task<IReadOnlyList<string>> LogAsync(string resource, CancellationToken ct)
+    {
+        // The orchestrator's name of a resource has a suffix.
+        var id = Application.ResourceNotifications.TryGetCurrentState(resource, out var now) ? now.ResourceId : resource;
+        List<string> log = [];
+        await foreach (var lines in Application.Services.GetRequiredService<ResourceLoggerService>().GetAllAsync(id).WithCancellation(ct))
+        {
+            log.AddRange(lines.Select(line => line.Content));
+        }
+
+        return log;
+    }
+
     public Task HealthyAsync(CancellationToken ct) => Task.WhenAll(Running.Select(resource => Application.HealthyAsync(resource, ct)));
 
     public async ValueTask DisposeAsync()
@@ -98,6 +164,7 @@ public sealed class AppHostRun : IAsyncDisposable
         }
 
         _state.Delete(recursive: true);
+        _ports.Dispose();
     }
 }
 

@@ -5,7 +5,7 @@ namespace Testing;
 
 /// <summary>
 /// Finds loopback ports for programs that cannot choose one themselves, or that stop and come back. They are below the range from which
-/// Linux assigns ports, so that no connection or bind to port 0 takes one in the meantime. Aspire's random ports still can.
+/// Linux assigns ports, so that no connection or bind to port 0 takes one in the meantime.
 /// </summary>
 public static class FreePorts
 {

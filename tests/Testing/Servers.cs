@@ -48,7 +48,6 @@ public sealed class Servers : IAsyncLifetime
             return;
         }
 
-        using CancellationTokenSource within = new(_startWithin);
         _own = await AppHostRun.CreateAsync(
             AsContainers ? AppHostRun.WithContainers : [],
             builder =>
@@ -75,14 +74,11 @@ public sealed class Servers : IAsyncLifetime
                     annotations.OfType<ContainerMountAnnotation>().ToList().ForEach(volume => annotations.Remove(volume));
                 }
             },
-            within.Token
+            CancellationToken.None
         );
-        await _own.Application.StartAsync(within.Token);
-        foreach (var name in (string[])["videodb", "messaging", "minio"])
-        {
-            await _own.Application.HealthyAsync(name, within.Token);
-        }
-
+        await _own.StartAsync(CancellationToken.None);
+        using CancellationTokenSource within = new(_startWithin);
+        await _own.Application.HealthyAsync("videodb", within.Token);
         Postgres = await _own.ConnectionStringAsync("videodb", within.Token);
         await DisableDurabilityAsync(within.Token);
         RabbitMQ = await _own.ConnectionStringAsync("messaging", within.Token);

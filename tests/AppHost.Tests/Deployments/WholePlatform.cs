@@ -87,8 +87,7 @@ internal sealed class WholePlatform : IAsyncDisposable
 
     private async Task InitializeAsync()
     {
-        await _run.Application.StartAsync(Ct);
-        await _run.HealthyAsync(Ct);
+        await _run.StartAsync(Ct);
         _store = await TestStore.CreateAsync(
             await _run.ConnectionStringAsync("videodb", Ct),
             await _run.ConnectionStringAsync("messaging", Ct),
