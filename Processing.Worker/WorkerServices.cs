@@ -38,7 +38,7 @@ internal static class WorkerServices
                 "object cleanup",
                 TimeSpan.FromSeconds(5),
                 (cleanup, ct) => cleanup.PassAsync(ct),
-                isKept: true
+                isKept: _ => true
             )
             .AddPeriodicService<WorkerRegistry>("worker registry", TimeSpan.FromMinutes(1), (registry, ct) => registry.ForgetAsync(ct));
 }

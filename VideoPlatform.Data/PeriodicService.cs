@@ -8,11 +8,12 @@ namespace VideoPlatform.Data;
 /// Repeats a small maintenance pass. Exceptions are logged and the next pass runs: an exception that escaped would stop the host. All
 /// replicas run the same passes, and row locks prevent conflicts.
 /// </summary>
-/// <param name="pace">Makes the passes rarer while nothing happens, or <see langword="null"/> if they keep their interval.</param>
+/// <param name="isKept">Whether the next pass keeps the interval although nothing happens on the platform.</param>
 public sealed partial class PeriodicService(
     string name,
     TimeSpan every,
-    PollPace? pace,
+    Func<bool> isKept,
+    PollPace pace,
     Func<CancellationToken, Task> pass,
     TimeProvider time,
     ILogger<PeriodicService> logger
@@ -23,14 +24,11 @@ public sealed partial class PeriodicService(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using PeriodicTimer timer = new(every, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        var began = time.GetTimestamp();
+        while (true)
         {
-            if (pace is not null)
-            {
-                await pace.RestAsync(every, stoppingToken);
-            }
-
+            await pace.WaitAsync(began, every, isKept() ? every : pace.Of(every), stoppingToken);
+            began = time.GetTimestamp();
             try
             {
                 await pass(stoppingToken);
@@ -62,15 +60,15 @@ public static class PeriodicServices
     /// Adds a <see cref="PeriodicService"/> for <typeparamref name="T"/>, which must be registered. If a <see cref="PollPace"/> is too, the
     /// interval is longer while nothing happens.
     /// </summary>
-    /// <param name="isKept">Whether the interval is the same while nothing happens.</param>
+    /// <param name="isKept">Asked before each wait: whether the interval is the same while nothing happens. By default it is not.</param>
     public static IServiceCollection AddPeriodicService<T>(
         this IServiceCollection services,
         string name,
         TimeSpan every,
         Func<T, CancellationToken, Task> pass,
-        bool isKept = false
+        Func<T, bool>? isKept = null
     )
-        where T : notnull => services.AddPeriodicService(name, _ => every, pass, isKept);
+        where T : notnull => services.AddPeriodicService(name, _ => every, pass, isKept ?? (_ => false));
 
     /// <summary>The same, with an interval from the configuration, which is kept by default.</summary>
     public static IServiceCollection AddPeriodicService<T>(
@@ -78,19 +76,21 @@ public static class PeriodicServices
         string name,
         Func<IServiceProvider, TimeSpan> every,
         Func<T, CancellationToken, Task> pass,
-        bool isKept = true
+        Func<T, bool>? isKept = null
     )
         where T : notnull =>
         // AddHostedService would register the type only once.
         services.AddSingleton<IHostedService>(provider =>
         {
             var worker = provider.GetRequiredService<T>();
+            var time = provider.GetRequiredService<TimeProvider>();
             return new PeriodicService(
                 name,
                 every(provider),
-                isKept ? null : provider.GetService<PollPace>(),
+                () => isKept?.Invoke(worker) ?? true,
+                provider.GetService<PollPace>() ?? new(time),
                 ct => pass(worker, ct),
-                provider.GetRequiredService<TimeProvider>(),
+                time,
                 provider.GetRequiredService<ILogger<PeriodicService>>()
             );
         });

@@ -11,6 +11,9 @@ public sealed class PollPace(TimeProvider time)
     private static readonly TimeSpan _minQuiet = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan _maxQuiet = TimeSpan.FromMinutes(1);
 
+    /// <summary>A timer that ends this much too soon causes no second poll.</summary>
+    private static readonly TimeSpan _early = TimeSpan.FromMilliseconds(50);
+
     private TaskCompletionSource _change = New();
     private volatile bool _isQuiet;
 
@@ -31,24 +34,41 @@ public sealed class PollPace(TimeProvider time)
     }
 
     /// <returns>
-    /// The interval of a poll. While nothing happens, one below a minute is six times as long, but between ten seconds and a minute.
+    /// The interval of a poll. While nothing happens, one below a minute is six times as long, rounded down to a multiple of ten seconds,
+    /// and between ten seconds and a minute.
     /// </returns>
     public TimeSpan Of(TimeSpan interval) =>
-        _isQuiet && interval < _maxQuiet ? new(Math.Clamp(QuietFactor * interval.Ticks, _minQuiet.Ticks, _maxQuiet.Ticks)) : interval;
+        _isQuiet && interval < _maxQuiet
+            ? new(Math.Clamp(QuietFactor * interval.Ticks / _minQuiet.Ticks * _minQuiet.Ticks, _minQuiet.Ticks, _maxQuiet.Ticks))
+            : interval;
+
+    /// <summary>Returns the time until the next poll, for a caller that waits for its own signal meanwhile.</summary>
+    public TimeSpan UntilNext(TimeSpan interval) => _isQuiet ? UntilMultiple(Of(interval)) : interval;
 
     /// <summary>
-    /// Prolongs a poll's interval that has just passed. Returns immediately, or, while nothing happens, at the next change or after the
-    /// longer interval.
+    /// Waits until <paramref name="interval"/> has passed since a poll began. While nothing happens, waits instead until the clock shows a
+    /// multiple of <paramref name="quietInterval"/>, unless there is a change first.
     /// </summary>
-    public async Task RestAsync(TimeSpan interval, CancellationToken ct)
+    /// <param name="began">A timestamp of the time provider.</param>
+    public async Task WaitAsync(long began, TimeSpan interval, TimeSpan quietInterval, CancellationToken ct)
     {
         var change = Change; // read first, so that no change is missed
-        if (Of(interval) is var longer && longer > interval)
+        if (_isQuiet && interval < _maxQuiet)
         {
-            await change.WaitAsync(longer, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await change.WaitAsync(UntilMultiple(quietInterval), time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             ct.ThrowIfCancellationRequested();
+            if (!change.IsCompleted)
+            {
+                return;
+            }
         }
+
+        await Task.Delay(new TimeSpan(Math.Max(0, (interval - time.GetElapsedTime(began)).Ticks)), time, ct);
     }
+
+    /// <summary>Lets all polls wake together. Waking from sleep, with cold caches, costs several times more than a poll itself.</summary>
+    private TimeSpan UntilMultiple(TimeSpan interval) =>
+        new(interval.Ticks + _early.Ticks - ((time.GetElapsedTime(0) + _early).Ticks % interval.Ticks));
 
     private static TaskCompletionSource New() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

@@ -37,6 +37,17 @@ public sealed class WorkflowStore(LifecycleDatabase database)
 
     public Task<LifecycleTransaction> BeginAsync(CancellationToken ct) => database.BeginAsync(ct);
 
+    /// <summary>Returns whether a workflow is due within <paramref name="time"/> or waits for a confirmation.</summary>
+    public Task<bool> IsAnyDueWithinAsync(TimeSpan time, CancellationToken ct) =>
+        database.Source.ScalarAsync<bool>(
+            """
+            select count(*) > 0 from streams
+            where workflow_due is not null and (workflow_due <= now() + $1 or workflow_state = 'AwaitLifecycleConfirmation')
+            """,
+            [time],
+            ct
+        );
+
     /// <summary>Lists the streams whose workflow is due, the longest waiting first.</summary>
     public async Task<IReadOnlyList<string>> DueAsync(TimeSpan confirmationWithin, int atMost, CancellationToken ct) =>
         await database.Source.ListAsync(

@@ -16,10 +16,13 @@ public static class ComponentState
 }
 
 /// <summary>Checks all components in the background, so that a health request is cheap and never hangs.</summary>
-public abstract class HealthProbe<TBody>(HealthCheckService checks, WorkerRegistry workers, TimeProvider time) : BackgroundService
+public abstract class HealthProbe<TBody>(HealthCheckService checks, WorkerRegistry workers, PollPace pace, TimeProvider time)
+    : BackgroundService
     where TBody : class
 {
     private static readonly TimeSpan _every = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan _everyWhileQuiet = TimeSpan.FromSeconds(10);
 
     /// <summary>A service that starts or recovers is reported sooner.</summary>
     private static readonly TimeSpan _everyWhileDown = TimeSpan.FromSeconds(1);
@@ -46,7 +49,11 @@ public abstract class HealthProbe<TBody>(HealthCheckService checks, WorkerRegist
             var body = await CheckAsync(stoppingToken);
             _last = body;
             _first.TrySetResult(body);
-            await Task.Delay(IsOk(body) ? _every : _everyWhileDown, Time, stoppingToken);
+            await (
+                IsOk(body)
+                    ? pace.WaitAsync(Time.GetTimestamp(), _every, _everyWhileQuiet, stoppingToken)
+                    : Task.Delay(_everyWhileDown, Time, stoppingToken)
+            );
         }
     }
 

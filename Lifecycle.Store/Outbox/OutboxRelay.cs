@@ -75,7 +75,7 @@ public sealed partial class OutboxRelay(
     private async Task WaitForRowsAsync(CancellationToken ct)
     {
         while (
-            !await signal.WaitAsync(pace.Of(_poll), ct)
+            !await signal.WaitAsync(pace.UntilNext(_poll), ct)
             && !await database.Source.ScalarAsync<bool>("select min(id) is not null from outbox", [], ct)
         ) { }
     }

@@ -12,8 +12,9 @@ internal sealed class HealthMonitor(
     WorkerRegistry workers,
     WakeListener broker,
     IOptions<StreamOptions> options,
+    PollPace pace,
     TimeProvider time
-) : HealthProbe<LiveHealthBody>(checks, workers, time)
+) : HealthProbe<LiveHealthBody>(checks, workers, pace, time)
 {
     /// <summary>An ingest on the same network answers immediately or not at all.</summary>
     private static readonly TimeSpan _connectWithin = TimeSpan.FromSeconds(1);

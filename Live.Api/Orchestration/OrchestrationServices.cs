@@ -20,7 +20,7 @@ internal static class OrchestrationServices
             "stream-orchestrator",
             Orchestrator.Poll,
             (orchestrator, ct) => orchestrator.PassAsync(ct),
-            isKept: true
+            isKept: orchestrator => orchestrator.HasWorkSoon
         );
         return services.AddHostedService(provider => provider.GetRequiredService<WakeListener>());
     }

@@ -9,6 +9,7 @@ namespace Live.Api.Orchestration;
 internal sealed partial class Orchestrator(
     WorkflowStore workflows,
     ProvisionSteps steps,
+    PollPace pace,
     FaultPoints faults,
     OrchestrationMetrics metrics,
     IOptions<OrchestrationOptions> options,
@@ -26,9 +27,18 @@ internal sealed partial class Orchestrator(
 
     private readonly TimeSpan _confirmationWithin = TimeSpan.FromSeconds(options.Value.ConfirmationSeconds);
 
+    /// <summary>Whether a workflow can become due before the next poll of an idle platform. Known from the last pass.</summary>
+    public bool HasWorkSoon { get; private set; } = true;
+
     /// <summary>Advances all streams that have work to do.</summary>
     public async Task PassAsync(CancellationToken ct)
     {
+        HasWorkSoon = !pace.IsQuiet || await workflows.IsAnyDueWithinAsync(2 * pace.Of(Poll), ct);
+        if (!HasWorkSoon)
+        {
+            return;
+        }
+
         IReadOnlyList<string> due;
         do
         {

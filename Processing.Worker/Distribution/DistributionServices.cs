@@ -55,7 +55,7 @@ internal static class DistributionServices
                 "deletions at the chunk store",
                 TimeSpan.FromSeconds(5),
                 (deletions, ct) => deletions.ApplyAsync(ct),
-                isKept: true
+                isKept: _ => true
             )
             .AddPeriodicService<ChunkStoreDeletions>("chunk removal", TimeSpan.FromSeconds(2), (deletions, ct) =>
                 deletions.RemoveAsync(ct)

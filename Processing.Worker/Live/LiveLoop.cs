@@ -31,17 +31,15 @@ internal sealed partial class LiveLoop(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using PeriodicTimer timer = new(_poll, time);
         try
         {
-            do
+            while (true)
             {
+                var began = time.GetTimestamp();
                 _running.RemoveAll(run => run.IsCompleted);
-                if (!await StepAsync(stoppingToken))
-                {
-                    await pace.RestAsync(_poll, stoppingToken);
-                }
-            } while (await timer.WaitForNextTickAsync(stoppingToken));
+                var hasSessions = await StepAsync(stoppingToken);
+                await pace.WaitAsync(began, _poll, hasSessions ? _poll : pace.Of(_poll), stoppingToken);
+            }
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {

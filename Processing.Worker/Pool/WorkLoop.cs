@@ -95,7 +95,7 @@ public sealed partial class WorkLoop(
             return;
         }
 
-        var wait = pace.Of(_poll * (1 + Random.Shared.NextDouble()));
+        var wait = pace.UntilNext(_poll * (1 + Random.Shared.NextDouble()));
         if (claim.NextDue is { } due && due - time.GetUtcNow() is var until && until < wait)
         {
             wait = TimeSpan.FromMilliseconds(Math.Max(until.TotalMilliseconds, 20));
@@ -130,33 +130,37 @@ public sealed partial class WorkLoop(
 
     private async Task BeatAsync(CancellationToken ct)
     {
-        using PeriodicTimer timer = new(WorkerRegistry.HeartbeatInterval, time);
         try
         {
-            do
+            while (true)
             {
-                try
-                {
-                    if (await fitness.CheckIfOldAsync(ct) is not null)
-                    {
-                        continue;
-                    }
-
-                    await identity.BeatAsync(new(slots.Total, slots.Busy, fitness.Encoders, slots.LivePixelsPerSecond), ct);
-                }
-                catch (Exception exception) when (Outages.IsOutage(exception))
-                {
-                    Log.BeatFailed(logger, exception.Message);
-                }
-                catch (Exception exception) when (!ct.IsCancellationRequested)
-                {
-                    Log.BeatBroken(logger, exception);
-                }
-            } while (await timer.WaitForNextTickAsync(ct));
+                var began = time.GetTimestamp();
+                await BeatOnceAsync(ct);
+                await pace.WaitAsync(began, WorkerRegistry.HeartbeatInterval, WorkerRegistry.HeartbeatInterval, ct);
+            }
         }
         catch (OperationCanceledException)
         {
             // Stopping.
+        }
+    }
+
+    private async Task BeatOnceAsync(CancellationToken ct)
+    {
+        try
+        {
+            if (await fitness.CheckIfOldAsync(ct) is null)
+            {
+                await identity.BeatAsync(new(slots.Total, slots.Busy, fitness.Encoders, slots.LivePixelsPerSecond), ct);
+            }
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            Log.BeatFailed(logger, exception.Message);
+        }
+        catch (Exception exception) when (!ct.IsCancellationRequested)
+        {
+            Log.BeatBroken(logger, exception);
         }
     }
 

@@ -13,10 +13,12 @@ internal static class LivePlaybackServices
             .AddSingleton<LiveReading>()
             .AddSingleton<LiveStreamCache>()
             .AddSingleton<LiveEndpoints>();
-        return services.AddPeriodicService<LiveStreamCache>("idle live streams", TimeSpan.FromSeconds(1), (streams, _) =>
+        return services.AddPeriodicService<LiveStreamCache>("idle live streams", Every, (streams, _) =>
         {
             streams.DropIdle();
             return Task.CompletedTask;
         });
+
+        static TimeSpan Every(IServiceProvider provider) => TimeSpan.FromSeconds(provider.GetOptions<LiveOptions>().IdleSeconds / 6.0);
     }
 }

@@ -28,8 +28,8 @@ public static class PlatformHealthRoutes
 }
 
 /// <summary>Checks Upload.Api's dependencies and the workers.</summary>
-public sealed class PlatformHealthMonitor(HealthCheckService checks, WorkerRegistry workers, TimeProvider time)
-    : HealthProbe<HealthBody>(checks, workers, time)
+public sealed class PlatformHealthMonitor(HealthCheckService checks, WorkerRegistry workers, PollPace pace, TimeProvider time)
+    : HealthProbe<HealthBody>(checks, workers, pace, time)
 {
     private static readonly HealthBody _starting = new("starting", []);
 

@@ -20,6 +20,7 @@ public sealed partial class StatusHub(VideoStore videos, TimeProvider time, ILog
     private static readonly TimeSpan _pollAnyway = TimeSpan.FromSeconds(15);
 
     private readonly ConcurrentDictionary<Subscription, Guid> _subscriptions = new();
+    private readonly ChangeSignal _lost = new();
     private volatile bool _connected;
 
     public Subscription Subscribe(Guid videoId)
@@ -50,19 +51,19 @@ public sealed partial class StatusHub(VideoStore videos, TimeProvider time, ILog
         return ReadAllAsync(ct);
     }
 
-    public void OnDisconnected() => _connected = false;
+    public void OnDisconnected()
+    {
+        _connected = false;
+        _lost.Set();
+    }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using PeriodicTimer timer = new(_pollWithoutBroker, time);
-        var last = time.GetTimestamp();
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        while (true)
         {
-            if (!_connected || time.GetElapsedTime(last) >= _pollAnyway)
-            {
-                last = time.GetTimestamp();
-                await ReadAllAsync(stoppingToken);
-            }
+            var lost = _lost.Next; // read before the state, so that no loss is missed
+            await ChangeSignal.WaitAsync(lost, _connected ? _pollAnyway : _pollWithoutBroker, time, stoppingToken);
+            await ReadAllAsync(stoppingToken);
         }
     }
 

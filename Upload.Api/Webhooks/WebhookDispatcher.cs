@@ -75,7 +75,7 @@ public sealed partial class WebhookDispatcher(
             }
 
             // Retries become due without a change on the platform.
-            return pace.IsQuiet && !await queue.HasPendingAsync(ct) ? pace.Of(_poll) : _poll;
+            return pace.IsQuiet && !await queue.HasPendingAsync(ct) ? pace.UntilNext(_poll) : _poll;
         }
         catch (Exception exception) when (Outages.IsOutage(exception))
         {

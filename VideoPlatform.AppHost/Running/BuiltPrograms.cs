@@ -29,6 +29,8 @@ internal static class BuiltPrograms
                 .WithEnvironment("OTEL_METRIC_EXPORT_INTERVAL", "15000")
                 .WithEnvironment("OTEL_BSP_SCHEDULE_DELAY", "5000")
                 .WithEnvironment("OTEL_BLRP_SCHEDULE_DELAY", "5000")
+                // Aspire's default, always_on, would trace the answers to polls, although their senders do not.
+                .WithEnvironment("OTEL_TRACES_SAMPLER", "parentbased_always_on")
                 .WithEnvironment("DOTNET_TieredPGO", "0")
                 .WithEnvironment("DOTNET_gcServer", "0"); // server GC has a heap per core: 80 MiB with 15 services
         }

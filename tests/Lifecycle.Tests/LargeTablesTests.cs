@@ -201,6 +201,7 @@ public sealed class LargeTablesTests(Servers servers)
         await store.Get<ChunkUploads>().WithdrawPrivateAsync(10, Ct);
         await store.Get<ChunkUploads>().ListRemovableAsync(10, Ct);
         await host.Get<LiveStreamCleanup>().PassAsync(Ct);
+        await host.Get<WorkflowStore>().IsAnyDueWithinAsync(TimeSpan.FromMinutes(1), Ct);
         await host.Get<WorkflowStore>().DueAsync(TimeSpan.FromMinutes(1), 10, Ct);
     }
 

@@ -1,6 +1,7 @@
 using Lifecycle.Contracts.Messaging;
 using Lifecycle.Store.Database;
 using Lifecycle.Store.Messaging;
+using Microsoft.Extensions.Time.Testing;
 using RabbitMQ.Client;
 using VideoPlatform.Data;
 
@@ -16,20 +17,36 @@ public sealed class PollPaceTests(Servers servers)
     [Fact]
     public async Task While_nothing_happens_a_poll_waits_for_the_next_change()
     {
-        PollPace pace = new(TimeProvider.System);
-        Assert.True(pace.RestAsync(_second, Ct).IsCompletedSuccessfully);
+        FakeTimeProvider time = new();
+        PollPace pace = new(time);
+        var busy = pace.WaitAsync(time.GetTimestamp(), _second, _minute, Ct);
+        time.Advance(_second);
+        await busy.WaitAsync(_within, Ct);
         Assert.Equal(_second, pace.Of(_second));
 
         pace.SetQuiet();
-        Assert.Equal([10, 30, 60, 600], ((int[])[1, 5, 20, 600]).Select(seconds => pace.Of(seconds * _second).TotalSeconds));
-        Assert.Equal(_minute, pace.Of(_minute));
-        Assert.True(pace.RestAsync(_minute, Ct).IsCompletedSuccessfully);
-        var (change, resting) = (pace.Change, pace.RestAsync(_second, Ct));
+        Assert.Equal([10, 10, 30, 60, 60, 600], ((int[])[1, 2, 5, 20, 60, 600]).Select(seconds => pace.Of(seconds * _second).TotalSeconds));
+        var (change, resting) = (pace.Change, pace.WaitAsync(time.GetTimestamp(), _second, _minute, Ct));
+        time.Advance(10 * _second);
         Assert.False(change.IsCompleted || resting.IsCompleted);
 
         pace.SetBusy();
         await Task.WhenAll(change, resting).WaitAsync(_within, Ct);
         Assert.Equal(_second, pace.Of(_second));
+    }
+
+    [Theory]
+    [InlineData(0, 10_000)]
+    [InlineData(3_200, 6_800)]
+    [InlineData(9_990, 10_010)] // the timer ended too soon
+    public void While_nothing_happens_polls_wake_at_the_same_moments_whenever_they_began(int millisecond, int wait)
+    {
+        PollPace pace = new(new FakeTimeProvider(DateTimeOffset.UnixEpoch.AddMilliseconds(millisecond)));
+        Assert.Equal(_second, pace.UntilNext(_second));
+
+        pace.SetQuiet();
+        Assert.Equal(wait, Math.Round(pace.UntilNext(_second).TotalMilliseconds));
+        Assert.Equal(wait, Math.Round(pace.UntilNext(2 * _second).TotalMilliseconds));
     }
 
     /// <summary>The broker has messages of other tests too, so the time after which it counts as quiet is very short here.</summary>
