@@ -49,6 +49,24 @@ public sealed class GatewayFixture : IAsyncLifetime
             .Single()
             .EnumerateFiles("*", SearchOption.AllDirectories);
 
+    /// <summary>Creates a run that has only the gateway. It is not started.</summary>
+    /// <param name="serversOf">Returns the body of an upstream, given its index in <see cref="Upstreams"/>.</param>
+    /// <param name="settings">Of the AppHost.</param>
+    public static Task<AppHostRun> CreateAloneAsync(Func<int, string> serversOf, params IEnumerable<string> settings) =>
+        AppHostRun.CreateAsync(
+            settings,
+            builder =>
+            {
+                builder.KeepOnly("gateway");
+                var gateway = builder.CreateResourceBuilder((IResourceWithEnvironment)builder.Resources.Single());
+                foreach (var (i, upstream) in Upstreams.Index())
+                {
+                    gateway.WithEnvironment(upstream, serversOf(i));
+                }
+            },
+            Ct
+        );
+
     public async ValueTask InitializeAsync()
     {
         List<Uri[]> addresses = [];
@@ -72,22 +90,7 @@ public sealed class GatewayFixture : IAsyncLifetime
         _ports = addresses
             .SelectMany(replica => replica.Select((address, i) => (address.Port, Name: Upstreams[i])))
             .ToDictionary(each => each.Port, each => each.Name);
-        _run = await AppHostRun.CreateAsync(
-            [],
-            builder =>
-            {
-                builder.KeepOnly("gateway");
-                var gateway = builder.CreateResourceBuilder((IResourceWithEnvironment)builder.Resources.Single());
-                foreach (var (upstream, i) in Upstreams.Select((name, i) => (name, i)))
-                {
-                    gateway.WithEnvironment(
-                        upstream,
-                        string.Join(' ', addresses.Select(replica => $"server {replica[i].Authority} max_fails=0;"))
-                    );
-                }
-            },
-            Ct
-        );
+        _run = await CreateAloneAsync(i => string.Join(' ', addresses.Select(replica => $"server {replica[i].Authority} max_fails=0;")));
         await _run.StartAsync(Ct);
         Http = _run.Application.CreateHttpClient("gateway", "http");
         Uploader = _run.Application.CreateHttpClient("gateway", "uploader");

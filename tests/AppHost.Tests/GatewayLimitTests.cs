@@ -1,7 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using Aspire.Hosting;
-using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
 
 namespace AppHost.Tests;
@@ -59,19 +57,8 @@ public sealed class GatewayLimitTests
 
     private static async Task<AppHostRun> StartWithoutServicesAsync(params string[] arguments)
     {
-        var run = await AppHostRun.CreateAsync(
-            arguments,
-            builder =>
-            {
-                builder.KeepOnly("gateway");
-                var gateway = builder.CreateResourceBuilder((IResourceWithEnvironment)builder.Resources.Single());
-                foreach (var upstream in GatewayFixture.Upstreams)
-                {
-                    gateway.WithEnvironment(upstream, "server 127.0.0.1:1;"); // nothing listens there, so nginx answers 503
-                }
-            },
-            Ct
-        );
+        // Nothing listens there, so nginx answers 503.
+        var run = await GatewayFixture.CreateAloneAsync(_ => "server 127.0.0.1:1;", arguments);
         await run.Application.StartAsync(Ct);
         return run;
     }

@@ -1,7 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using Aspire.Hosting;
-using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
 
 namespace AppHost.Tests;
@@ -32,19 +30,7 @@ public sealed class StartTests
     [Fact]
     public async Task A_server_that_cannot_start_is_described_with_its_own_words_and_has_a_reserved_port()
     {
-        await using var run = await AppHostRun.CreateAsync(
-            [],
-            builder =>
-            {
-                builder.KeepOnly("gateway");
-                var gateway = builder.CreateResourceBuilder((IResourceWithEnvironment)builder.Resources.Single());
-                foreach (var upstream in GatewayFixture.Upstreams)
-                {
-                    gateway.WithEnvironment(upstream, "nonsense;");
-                }
-            },
-            Ct
-        );
+        await using var run = await GatewayFixture.CreateAloneAsync(_ => "nonsense;");
         await run.Application.StartAsync(Ct);
 
         await Poll.UntilAsync(

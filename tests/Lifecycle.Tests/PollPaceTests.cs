@@ -26,6 +26,9 @@ public sealed class PollPaceTests(Servers servers)
 
         pace.SetQuiet();
         Assert.Equal([10, 10, 30, 60, 60, 600], ((int[])[1, 2, 5, 20, 60, 600]).Select(seconds => pace.Of(seconds * _second).TotalSeconds));
+        var rare = pace.WaitAsync(time.GetTimestamp(), _minute, 10 * _minute, Ct); // is not prolonged
+        time.Advance(_minute);
+        await rare.WaitAsync(_within, Ct);
         var (change, resting) = (pace.Change, pace.WaitAsync(time.GetTimestamp(), _second, _minute, Ct));
         time.Advance(10 * _second);
         Assert.False(change.IsCompleted || resting.IsCompleted);

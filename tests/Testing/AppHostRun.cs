@@ -133,7 +133,9 @@ public sealed class AppHostRun : IAsyncDisposable
 
             var checks = now.Snapshot.HealthReports.Select(report => $"{report.Name} is {report.Status}. {report.Description}");
             lines.Add($"{resource.Name}: {now.Snapshot.State?.Text}. {string.Join(' ', checks)}");
-            lines.AddRange((await LogAsync(resource.Name, ct)).TakeLast(ReportedLines).Select(line => $"  {line}"));
+            // Lines begin with their time. Unsorted, the orchestrator's own come last, and after many restarts they would hide the rest.
+            var log = await LogAsync(resource.Name, ct);
+            lines.AddRange(log.Order(StringComparer.Ordinal).TakeLast(ReportedLines).Select(line => $"  {line}"));
         }
 
         return string.Join('\n', [.. lines, $"Waiting: {string.Join(", ", waiting)}"]);
