@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 
 namespace Lifecycle.Store.Objects;
 
@@ -45,7 +46,8 @@ public sealed class Cdn(IHttpClientFactory clients, IOptions<CdnOptions> options
             using var answer = await client.SendAsync(request, limit.Token);
             return answer.IsSuccessStatusCode ? null : $"the purge URL returned status {(int)answer.StatusCode}";
         }
-        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException && !ct.IsCancellationRequested)
+        catch (Exception exception)
+            when (exception is HttpRequestException or SocketException or OperationCanceledException && !ct.IsCancellationRequested)
         {
             return exception.Message;
         }

@@ -20,7 +20,8 @@ public static class ChunkHttp
             PooledConnectionIdleTimeout = TimeSpan.FromSeconds(60),
             PooledConnectionLifetime = TimeSpan.FromMinutes(10), // so that DNS changes are noticed
         };
-        return new(credential is null ? sockets : new ChunkCredential(credential, sockets))
+        SocketFailures connections = new(sockets);
+        return new(credential is null ? connections : new ChunkCredential(credential, connections))
         {
             Timeout = Timeout.InfiniteTimeSpan, // reader and writer set a timeout for each attempt
         };

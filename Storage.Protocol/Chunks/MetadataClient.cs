@@ -27,14 +27,16 @@ public sealed class MetadataClient(HttpClient http)
     }
 
     public static HttpMessageHandler Connections() =>
-        new SocketsHttpHandler
-        {
-            AllowAutoRedirect = false,
-            UseCookies = false,
-            UseProxy = false,
-            ConnectTimeout = TimeSpan.FromSeconds(2),
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5), // so that DNS changes are noticed
-        };
+        new SocketFailures(
+            new()
+            {
+                AllowAutoRedirect = false,
+                UseCookies = false,
+                UseProxy = false,
+                ConnectTimeout = TimeSpan.FromSeconds(2),
+                PooledConnectionLifetime = TimeSpan.FromMinutes(5), // so that DNS changes are noticed
+            }
+        );
 
     /// <returns>The manifest, or <see langword="null"/> if the video does not exist.</returns>
     public async Task<ChunkManifest?> ManifestAsync(Guid videoId, CancellationToken ct)

@@ -61,7 +61,7 @@ public sealed class WebhookSender(WebhookTargets targets, WebhookSecrets secrets
         {
             return Failed($"No answer within {options.Value.Timeout.TotalSeconds:0.###} s.");
         }
-        catch (HttpRequestException exception)
+        catch (Exception exception) when (exception is HttpRequestException or SocketException) // a reset right after the connect
         {
             return Failed(Reason(exception));
         }
@@ -105,12 +105,12 @@ public sealed class WebhookSender(WebhookTargets targets, WebhookSecrets secrets
             : null;
 
     /// <summary>Describes the failure without the exception's own message, which can contain internal addresses.</summary>
-    private static string Reason(HttpRequestException exception) =>
+    private static string Reason(Exception exception) =>
         exception.GetBaseException() switch
         {
             RefusedTargetException refused => refused.Message,
             SocketException socket => $"The connection failed: {socket.SocketErrorCode}.",
-            _ => $"The request failed: {exception.HttpRequestError}.",
+            _ => $"The request failed: {(exception as HttpRequestException)?.HttpRequestError}.",
         };
 
     private static Activity? StartActivity(ClaimedDelivery delivery)

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Text.Json;
 
 namespace VideoPlatform.Web.Api;
@@ -13,7 +14,7 @@ internal sealed class ApiException(HttpStatusCode status, string message) : Exce
         exception switch
         {
             ApiException refusal => (int)refusal.Status,
-            HttpRequestException => StatusCodes.Status503ServiceUnavailable,
+            HttpRequestException or SocketException => StatusCodes.Status503ServiceUnavailable,
             BadHttpRequestException bad => bad.StatusCode,
             _ => StatusCodes.Status500InternalServerError,
         };
