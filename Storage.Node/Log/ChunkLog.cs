@@ -1,3 +1,4 @@
+using System.IO.Hashing;
 using System.Security.Cryptography;
 using Storage.Node.Log.Files;
 using Storage.Node.Log.Frames;
@@ -13,6 +14,9 @@ namespace Storage.Node.Log;
 /// </summary>
 public sealed class ChunkLog : IAcceptorLog, IAsyncDisposable
 {
+    /// <summary>Bytes that are read and hashed in turn, so that they are still in the processor's cache when they are hashed.</summary>
+    private const int PieceBytes = 128 << 10;
+
     private readonly LogFolder _folder;
     private readonly LogIndex _index = new();
     private readonly LogWriter _writer;
@@ -158,8 +162,16 @@ public sealed class ChunkLog : IAcceptorLog, IAsyncDisposable
     /// <param name="isQuick">Whether the quick checksum is enough, if it is known.</param>
     internal void Verify(string id, Entry entry, Span<byte> into, bool isQuick = false)
     {
-        var read = entry.Superblock.File.Read(into, entry.PayloadAt);
-        var quick = QuickChecksum.Of(into[..read]);
+        XxHash3 hash = new();
+        var read = 0;
+        for (var at = 0; at < into.Length; at += PieceBytes)
+        {
+            var piece = into.Slice(at, Math.Min(PieceBytes, into.Length - at));
+            read += entry.Superblock.File.Read(piece, entry.PayloadAt + at);
+            hash.Append(piece);
+        }
+
+        var quick = hash.GetCurrentHashAsUInt64();
         var isKnown = isQuick && quick != 0 && quick == entry.QuickChecksum;
         if (read == entry.Length && (isKnown || SHA256.HashData(into).AsSpan().SequenceEqual(entry.Sha256)))
         {

@@ -23,7 +23,7 @@ public sealed class Entry(Superblock superblock, Frame frame)
 
     public int TotalBytes => Frame.HeaderBytes + Length;
 
-    /// <summary>The quick checksum of the bytes when they last matched their SHA-256; 0 if it is unknown.</summary>
+    /// <summary>The XXH3 of the bytes when they last matched their SHA-256; 0 if it is unknown. It finds decay, not forgery.</summary>
     public ulong QuickChecksum { get; set; }
 
     /// <summary>Whether the bytes differed from the stored ones when last read. A new PUT replaces the record.</summary>
