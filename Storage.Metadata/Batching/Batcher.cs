@@ -3,7 +3,7 @@ using System.Threading.Channels;
 namespace Storage.Metadata.Batching;
 
 /// <param name="MaxWeight">The item that reaches this weight is the last of its batch.</param>
-/// <param name="Linger">How long a batch can wait for callers that are expected.</param>
+/// <param name="Linger">How long a batch can wait for up to eight expected callers. For more, it waits in proportion.</param>
 /// <param name="AlwaysLingers">Whether every batch waits that long unless it is full. For callers that are in no hurry.</param>
 internal sealed record BatchLimits(int MaxItems, int MaxWeight = int.MaxValue, TimeSpan Linger = default, bool AlwaysLingers = false);
 
@@ -15,6 +15,7 @@ internal sealed record BatchLimits(int MaxItems, int MaxWeight = int.MaxValue, T
 internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
 {
     private const int MaxWaiting = 4096;
+    private const double CallersPerLinger = 8;
 
     private readonly Channel<Waiting> _waiting = Channel.CreateBounded<Waiting>(MaxWaiting);
     private readonly CancellationTokenSource _stop = new();
@@ -41,7 +42,11 @@ internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
     {
         (_bounds, _time, _work) = (bounds, time, work);
         (_isOfOne, _weightOf) = (isOfOne ?? (static _ => false), weightOf ?? (static _ => 0));
-        _working = Task.Run(WorkAsync, CancellationToken.None);
+        // A request can be the first to need a batcher. All later batches would be added to that request's trace.
+        using (ExecutionContext.SuppressFlow())
+        {
+            _working = Task.Run(WorkAsync, CancellationToken.None);
+        }
     }
 
     /// <summary>Throws what the work throws. If the caller cancels, the item may still be processed.</summary>
@@ -92,7 +97,8 @@ internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
             }
             else
             {
-                lingered ??= Task.Delay(_bounds.Linger, _time, _stop.Token);
+                var lingers = _bounds.AlwaysLingers ? 1 : Math.Max(1, Math.Min(_expected, _bounds.MaxItems) / CallersPerLinger);
+                lingered ??= Task.Delay(lingers * _bounds.Linger, _time, _stop.Token);
                 await Task.WhenAny(_waiting.Reader.WaitToReadAsync(_stop.Token).AsTask(), lingered);
             }
         }

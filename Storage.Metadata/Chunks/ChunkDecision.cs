@@ -46,6 +46,8 @@ internal sealed record ChunkDecision(
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
 )]
 [JsonSerializable(typeof(ChunkDecision))]
+[JsonSerializable(typeof(IReadOnlyList<ChunkDecision>))]
+[JsonSerializable(typeof(IReadOnlyList<ChunkQuery>))]
 [JsonSerializable(typeof(IReadOnlyList<PlacedFragment>))]
 [JsonSerializable(typeof(IReadOnlyList<string>))]
 internal sealed partial class DecisionJson : JsonSerializerContext;

@@ -3,6 +3,9 @@ using Storage.Metadata.Database;
 
 namespace Storage.Metadata.Chunks;
 
+/// <param name="Acceptors">To be fixed if the chunk has none yet.</param>
+internal sealed record ChunkQuery(string ChunkId, string? VideoId, IReadOnlyList<string>? Acceptors);
+
 /// <param name="Acceptors">Their names, or <see langword="null"/> if they are not fixed yet.</param>
 /// <param name="IsMine">Whether this query fixed them. Its caller then owns the first ballot, once.</param>
 /// <param name="Decision"><see langword="null"/> if none is recorded.</param>
@@ -16,13 +19,24 @@ internal sealed record ChunkKnowledge(
 );
 
 /// <summary>
-/// Stores each chunk's acceptors and decision; neither ever changes. Concurrent commits share transactions, and so the fsync of Postgres.
+/// Stores each chunk's acceptors and decision; neither ever changes. Concurrent commits share statements, and so the fsync of Postgres.
 /// </summary>
+/// <remarks>
+/// A statement inserts in the order of the chunks' ids, so that two cannot deadlock, and only the first of its rows for one chunk. It reads
+/// tables in subqueries for each row, because a join that is planned while they are small would go on reading them whole.
+/// </remarks>
 internal sealed class DecisionStore : IAsyncDisposable
 {
+    /// <summary>SQL: a row for each decision in the parameters that <see cref="ParametersOf"/> returns.</summary>
+    private const string Records = """
+        select *, ($2::bigint[])[ordinality] as ballot from rows from (
+            jsonb_to_recordset($1::jsonb) as (chunk_id text, video_id text, sequence integer, size_bytes integer, checksum text, mode text,
+                nodes text[], urls text[], fragments jsonb)) with ordinality
+        """;
+
     private const string Insert = """
         insert into chunk_decisions (chunk_id, video_id, sequence, size_bytes, checksum, mode, nodes, urls, ballot, fragments)
-        select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10
+        select chunk_id, video_id, sequence, size_bytes, checksum, mode, nodes, urls, ballot, fragments
         """;
 
     /// <summary>The first write of a commit. It can wait as long as a commit takes, so that two groups of callers become one.</summary>
@@ -31,7 +45,7 @@ internal sealed class DecisionStore : IAsyncDisposable
     private static readonly BatchLimits _recordLimits = _queryLimits with { Linger = TimeSpan.FromMilliseconds(4) };
 
     private readonly NpgsqlDataSource _database;
-    private readonly Batcher<Query, ChunkKnowledge> _queries;
+    private readonly Batcher<ChunkQuery, ChunkKnowledge> _queries;
     private readonly Batcher<(ChunkDecision Decision, long Ballot), bool> _records;
 
     public DecisionStore(NpgsqlDataSource database, TimeProvider time)
@@ -47,7 +61,7 @@ internal sealed class DecisionStore : IAsyncDisposable
     /// </summary>
     public async Task<ChunkKnowledge> KnownAsync(string chunkId, string? videoId, IReadOnlyList<string>? acceptors, CancellationToken ct)
     {
-        Query query = new(chunkId, videoId, acceptors);
+        ChunkQuery query = new(chunkId, videoId, acceptors);
         var known = await _queries.DoAsync(query, ct);
         // A concurrent commit fixed the acceptors while this statement ran. The next statement sees them.
         return acceptors is not null && known is { IsVideoDeleted: false, Acceptors: null } ? await _queries.DoAsync(query, ct) : known;
@@ -70,54 +84,57 @@ internal sealed class DecisionStore : IAsyncDisposable
         await _records.DisposeAsync();
     }
 
-    private Task<IReadOnlyList<ChunkKnowledge>> QueryAsync(IReadOnlyList<Query> queries, CancellationToken ct) =>
-        _database.BatchAsync(
+    private async Task<IReadOnlyList<ChunkKnowledge>> QueryAsync(IReadOnlyList<ChunkQuery> queries, CancellationToken ct) =>
+        await _database.ListAsync(
             """
-            with known as (
-                select exists (select from videos where id = $2 and status = 'deleted') as is_deleted, g.acceptors,
-                    d.video_id, d.sequence, d.size_bytes, d.checksum, d.mode, d.nodes, d.urls, d.fragments::text, d.ballot,
-                    p.chunk_id is not null as is_placed
-                from (select $1::text as chunk_id) asked
-                left join chunk_groups g on g.chunk_id = asked.chunk_id
-                left join chunk_decisions d on d.chunk_id = asked.chunk_id
-                left join chunk_placements p on p.chunk_id = asked.chunk_id),
+            with known as materialized (
+                select asked.*, (select status from videos where id = asked.video_id) is not distinct from 'deleted' as is_deleted,
+                    (select acceptors from chunk_groups where chunk_id = asked.chunk_id) as earlier
+                from rows from (jsonb_to_recordset($1::jsonb) as (chunk_id text, video_id text, acceptors text[])) with ordinality asked),
+            firsts as (
+                select distinct on (chunk_id) * from known where acceptors is not null and earlier is null and not is_deleted
+                order by chunk_id, ordinality),
             fixed as (
-                insert into chunk_groups (chunk_id, acceptors)
-                select $1::text, $3 from known where $3 is not null and acceptors is null and not is_deleted
-                on conflict do nothing returning acceptors)
-            select known.*, (select acceptors from fixed) from known
+                insert into chunk_groups (chunk_id, acceptors) select chunk_id, acceptors from firsts
+                on conflict do nothing returning chunk_id)
+            select k.chunk_id, k.is_deleted, coalesce(k.earlier, mine.acceptors), mine.acceptors is not null, d.*
+            from known k left join (firsts join fixed using (chunk_id)) mine on mine.ordinality = k.ordinality
+            left join lateral (
+                select video_id, sequence, size_bytes, checksum, mode, nodes, urls, fragments::text, ballot,
+                    (select true from chunk_placements where chunk_id = k.chunk_id) as is_placed
+                from chunk_decisions where chunk_id = k.chunk_id offset 0) d on true
+            order by k.ordinality
             """,
-            queries,
-            query => query.ChunkId,
-            query => [Typed(query.ChunkId), Typed(query.VideoId), Typed(query.Acceptors?.ToArray())],
-            (row, query) =>
-                new ChunkKnowledge(
-                    row.GetBoolean(0),
-                    row.GetNullable<string[]>(1) ?? row.GetNullable<string[]>(12),
-                    !row.IsDBNull(12),
-                    row.IsDBNull(2) ? null : Decision(query.ChunkId, row, 2),
-                    row.GetNullable<long?>(10) ?? 0,
-                    row.GetBoolean(11)
-                ),
+            [JsonSerializer.Serialize(queries, DecisionJson.Default.IReadOnlyListChunkQuery)],
+            row => new ChunkKnowledge(
+                row.GetBoolean(1),
+                row.GetNullable<string[]>(2),
+                row.GetBoolean(3),
+                row.IsDBNull(4) ? null : Decision(row.GetString(0), row, 4),
+                row.GetNullable<long?>(12) ?? 0,
+                !row.IsDBNull(13)
+            ),
             ct
         );
 
     /// <summary>The usual case: nothing is recorded yet and the video is neither deleted nor locked.</summary>
     /// <returns><see langword="false"/> for each record that is another case.</returns>
-    private Task<IReadOnlyList<bool>> InsertAsync(IReadOnlyList<(ChunkDecision Decision, long Ballot)> records, CancellationToken ct) =>
-        _database.BatchAsync(
+    private async Task<IReadOnlyList<bool>> InsertAsync(IReadOnlyList<(ChunkDecision, long)> records, CancellationToken ct) =>
+        await _database.ListAsync(
             $"""
-            with video as (select status from videos where id = $2 for share skip locked), -- one deletion must not delay all videos
-            decided as (
-                {Insert} where coalesce((select status <> 'deleted' from video), not exists (select from videos where id = $2))
-                on conflict do nothing returning chunk_id, mode, nodes, fragments),
+            with records as ({Records}),
+            firsts as (
+                select distinct on (chunk_id) * from records
+                where coalesce( -- one deletion must not delay all videos
+                    (select status <> 'deleted' from videos where id = video_id for share skip locked),
+                    (select status from videos where id = video_id) is null)
+                order by chunk_id, ordinality),
+            decided as ({Insert} from firsts on conflict do nothing returning chunk_id, mode, nodes, fragments),
             placed as (insert into chunk_placements (chunk_id, mode, nodes, fragments) select chunk_id, mode, nodes, fragments from decided)
-            select exists (select from decided)
+            select ordinality in (select ordinality from firsts join decided using (chunk_id)) from records order by ordinality
             """,
-            records,
-            record => record.Decision.ChunkId,
-            record => Row(record.Decision, record.Ballot),
-            (row, _) => row.GetBoolean(0),
+            ParametersOf(records),
+            row => row.GetBoolean(0),
             ct
         );
 
@@ -134,10 +151,9 @@ internal sealed class DecisionStore : IAsyncDisposable
                 var deleted =
                     await connection.ScalarAsync<string>("select status from videos where id = $1 for share", [decision.VideoId], ct)
                     == "deleted";
-                await using var insert = connection.Command(Insert + " on conflict do nothing");
-                insert.Parameters.AddRange(Row(decision, ballot));
+                var insert = $"{Insert} from ({Records}) records on conflict do nothing";
                 var recorded =
-                    await insert.ExecuteNonQueryAsync(ct) > 0
+                    await connection.ExecuteAsync(insert, ParametersOf([(decision, ballot)]), ct) > 0
                         ? decision
                         : await connection.FirstAsync(
                             """
@@ -191,22 +207,11 @@ internal sealed class DecisionStore : IAsyncDisposable
             ct
         );
 
-    /// <summary>The parameters of <see cref="Insert"/>.</summary>
-    private static NpgsqlParameter[] Row(ChunkDecision decision, long ballot) =>
+    private static object?[] ParametersOf(IReadOnlyList<(ChunkDecision Decision, long Ballot)> records) =>
         [
-            Typed(decision.ChunkId),
-            Typed(decision.VideoId),
-            Typed(decision.Sequence),
-            Typed(decision.SizeBytes),
-            Typed(decision.Checksum),
-            Typed(decision.Mode),
-            Typed(decision.Nodes.ToArray()),
-            Typed(decision.Urls.ToArray()),
-            Typed(ballot),
-            PlacementStore.Json(decision.Fragments),
+            JsonSerializer.Serialize([.. records.Select(record => record.Decision)], DecisionJson.Default.IReadOnlyListChunkDecision),
+            records.Select(record => record.Ballot).ToArray(),
         ];
-
-    private static NpgsqlParameter<T> Typed<T>(T value) => new() { TypedValue = value };
 
     private static ChunkDecision Decision(string chunkId, NpgsqlDataReader row, int at) =>
         new(
@@ -220,6 +225,4 @@ internal sealed class DecisionStore : IAsyncDisposable
             row.GetFieldValue<string[]>(at + 6),
             PlacedFragment.Parse(row.GetNullable<string>(at + 7))
         );
-
-    private sealed record Query(string ChunkId, string? VideoId, IReadOnlyList<string>? Acceptors);
 }

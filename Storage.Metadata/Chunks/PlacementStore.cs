@@ -139,7 +139,7 @@ internal sealed class PlacementStore(NpgsqlDataSource database)
         );
     }
 
-    internal static NpgsqlParameter Json(IReadOnlyList<PlacedFragment>? fragments) =>
+    private static NpgsqlParameter Json(IReadOnlyList<PlacedFragment>? fragments) =>
         new()
         {
             NpgsqlDbType = NpgsqlDbType.Jsonb,

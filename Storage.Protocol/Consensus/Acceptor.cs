@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Storage.Protocol.Consensus;
 
 /// <summary>
@@ -6,10 +8,8 @@ namespace Storage.Protocol.Consensus;
 /// </summary>
 public sealed class Acceptor(IAcceptorLog log)
 {
-    /// <summary>Chunks with the same lock cannot share an fsync, so there are many locks.</summary>
-    private const int Stripes = 1024;
-
-    private readonly SemaphoreSlim?[] _stripes = new SemaphoreSlim?[Stripes];
+    /// <summary>The running call of each chunk. Chunks share no locks, because they could then not share an fsync.</summary>
+    private readonly ConcurrentDictionary<string, Task> _running = new(StringComparer.Ordinal);
 
     /// <summary>
     /// Grants only a ballot above every promise. The same ballot is not granted twice, so two proposers that drew it cannot both get a
@@ -69,16 +69,20 @@ public sealed class Acceptor(IAcceptorLog log)
 
     private async Task<AcceptorAnswer> LockedAsync(string chunkId, Func<AcceptorState, Task<AcceptorAnswer>> answer, CancellationToken ct)
     {
-        var index = (uint)string.GetHashCode(chunkId, StringComparison.Ordinal) % Stripes;
-        var stripe = LazyInitializer.EnsureInitialized(ref _stripes[index], static () => new(1));
-        await stripe.WaitAsync(ct);
+        TaskCompletionSource ended = new();
+        while (_running.GetOrAdd(chunkId, ended.Task) is var running && running != ended.Task)
+        {
+            await running.WaitAsync(ct);
+        }
+
         try
         {
             return await answer(await log.ReadAsync(chunkId, ct));
         }
         finally
         {
-            stripe.Release();
+            _running.TryRemove(chunkId, out _);
+            ended.SetResult();
         }
     }
 }

@@ -23,47 +23,55 @@ internal static class CommitsBench
         MetadataClient metadata = new(http);
         using var nodes = ChunkHttp.Create();
         ChunkWriter writer = new(nodes, TimeProvider.System);
-        var count = session.Quick ? 200 : 1500;
+        var count = session.Quick ? 200 : 2000;
+        var runs = session.Quick ? 2 : 5;
         var database = await platform.ConnectionStringAsync("storagedb", ct);
         string[] folders = [.. Enumerable.Range(1, Nodes).Select(i => platform.Environment($"storage-node-{i}", "STATE_DIRECTORY"))];
-        Dictionary<int, double> medians = [];
-        var before = await Fsyncs.CountAsync(database, folders, ct);
-        foreach (var clients in (int[])[64, 8, 1]) // the first run also compiles the code
-        {
-            List<double> rates = [];
-            var committed = 0;
-            for (var run = 0; run < (session.Quick ? 2 : 5); run++)
-            {
-                var bodies = await StoreAsync(metadata, writer, clients == 1 ? count / 5 : count, ct);
-                var began = Stopwatch.GetTimestamp();
-                await Parallel.ForEachAsync(
-                    bodies,
-                    new ParallelOptions { MaxDegreeOfParallelism = clients, CancellationToken = ct },
-                    async (each, token) =>
-                    {
-                        if (await metadata.CommitAsync(each.ChunkId, each.Body, token) is not { Success: true })
-                        {
-                            throw new InvalidOperationException($"{each.ChunkId} was not committed.");
-                        }
-                    }
-                );
-                rates.Add(bodies.Count / Stopwatch.GetElapsedTime(began).TotalSeconds);
-                committed += bodies.Count;
-            }
 
+        // Code that runs once per batch needs many batches before it is compiled again.
+        Session.Print($"just started: {await RateAsync(64, count):0} commits/s at 64 clients, then {await RateAsync(8, 3 * count):0} at 8");
+        List<(double Few, double Many)> pairs = [];
+        while (pairs.Count < runs)
+        {
+            pairs.Add((await RateAsync(8, count), await RateAsync(64, 2 * count)));
+        }
+
+        Figures few = new(pairs.Select(pair => pair.Few));
+        Session.Print($"8 clients: {few.Text("0")} commits/s (aim {Aim:0})");
+        Session.Print($"64 clients: {new Figures(pairs.Select(pair => pair.Many)).Text("0")} commits/s");
+        Session.Print($"64 clients have {new Figures(pairs.Select(pair => pair.Many / pair.Few)).Text()} times the rate of 8");
+
+        var before = await Fsyncs.CountAsync(database, folders, ct);
+        foreach (var (clients, commits) in ((int, int)[])[(64, 2 * count), (8, 2 * count), (1, count / 2)])
+        {
+            var rate = await RateAsync(clients, commits);
             var after = await Fsyncs.CountAsync(database, folders, ct);
-            var (wal, states) = ((double)(after.Wal - before.Wal) / committed, (double)(after.Nodes - before.Nodes) / committed);
+            var (wal, states) = ((double)(after.Wal - before.Wal) / commits, (double)(after.Nodes - before.Nodes) / commits);
             before = after;
-            Figures all = new(rates);
-            medians[clients] = all.Median;
             Session.Print(
-                $"{clients} clients: {all.Text("0")} commits/s{(clients == 8 ? $" (aim {Aim:0})" : "")}; "
-                    + $"fsyncs of each {wal + states:0.00}: Postgres {wal:0.00}, all nodes {states:0.00}"
+                $"{clients} clients, {rate:0} commits/s: fsyncs of each {wal + states:0.00}, Postgres {wal:0.00}, nodes {states:0.00}"
             );
         }
 
-        Session.Print($"64 clients have {medians[64] / medians[8]:0.0} times the rate of 8");
-        return medians[8] / Aim;
+        return few.Median / Aim;
+
+        async Task<double> RateAsync(int clients, int commits)
+        {
+            var bodies = await StoreAsync(metadata, writer, commits, ct);
+            var began = Stopwatch.GetTimestamp();
+            await Parallel.ForEachAsync(
+                bodies,
+                new ParallelOptions { MaxDegreeOfParallelism = clients, CancellationToken = ct },
+                async (each, token) =>
+                {
+                    if (await metadata.CommitAsync(each.ChunkId, each.Body, token) is not { Success: true })
+                    {
+                        throw new InvalidOperationException($"{each.ChunkId} was not committed.");
+                    }
+                }
+            );
+            return commits / Stopwatch.GetElapsedTime(began).TotalSeconds;
+        }
     }
 
     private static async Task<List<(string ChunkId, CommitBody Body)>> StoreAsync(

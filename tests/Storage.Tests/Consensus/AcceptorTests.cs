@@ -96,6 +96,19 @@ public sealed class AcceptorTests
     }
 
     [Fact]
+    public async Task Calls_for_different_chunks_never_wait_for_each_other()
+    {
+        TaskCompletionSource fsync = new();
+        _log.Fsync = fsync.Task;
+        Task[] accepts = [.. Enumerable.Range(0, 500).Select(chunk => _acceptor.AcceptAsync($"c{chunk}", 1, "a", default))];
+
+        Assert.Equal(accepts.Length, _log.Writes);
+
+        fsync.SetResult();
+        await Task.WhenAll(accepts);
+    }
+
+    [Fact]
     public async Task A_write_that_fails_is_no_answer_and_blocks_nobody()
     {
         _log.Fsync = Task.FromException(new IOException("disk"));

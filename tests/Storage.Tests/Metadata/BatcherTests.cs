@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Threading.Channels;
 using Microsoft.Extensions.Time.Testing;
 using Storage.Metadata.Batching;
@@ -63,6 +64,17 @@ public sealed class BatcherTests : IAsyncDisposable
         await Task.WhenAll(_waiting).WaitAsync(_within, Ct);
         await Task.WhenAll(_batcher.DoAsync(5, Ct), _batcher.DoAsync(6, Ct)).WaitAsync(_within, Ct);
         Assert.Equal([5, 6], await NextBatchAsync());
+    }
+
+    [Fact]
+    public async Task Batches_do_not_belong_to_the_trace_of_the_request_that_created_the_batcher()
+    {
+        using var request = new Activity("request").Start();
+        await using Batcher<int, Activity?> batcher = new(new(MaxItems: 1), _time, (_, _) =>
+            Task.FromResult<IReadOnlyList<Activity?>>([Activity.Current])
+        );
+
+        Assert.Null(await batcher.DoAsync(1, Ct));
     }
 
     public async ValueTask DisposeAsync()

@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Npgsql;
+using Storage.Metadata.Chunks;
 using Storage.Protocol;
 using Storage.Protocol.Chunks;
 using VideoPlatform.Data;
@@ -169,6 +171,59 @@ public sealed class CommitTests(Servers servers)
         );
         Assert.All(answers, answer => Assert.True(answer.Status == 200 && answer["success"].GetBoolean(), answer.ToString()));
         Assert.Equal([1L], await host.QueryAsync("select count(*) from chunk_placements", row => row.GetInt64(0)));
+    }
+
+    /// <summary>The calls wait behind a locked table, so that they then share a statement.</summary>
+    [Fact]
+    public async Task Of_rivals_in_one_statement_one_fixes_the_acceptors_and_one_is_recorded()
+    {
+        await using var host = await MetadataHost.StartAsync(servers, Ct);
+        var video = await host.CreateVideoAsync();
+        var store = host.Get<DecisionStore>();
+
+        var known = await TogetherAsync(i => store.KnownAsync($"c{i % 3}", video, [$"acceptor-{i}"], Ct));
+        var records = await TogetherAsync(i =>
+            store.RecordAsync(
+                new($"c{i % 3}", video, i, 1, Checksum.HexOf(_bytes), RedundancyMode.Replication, ["n"], ["u"], null),
+                i + 1,
+                Ct
+            )
+        );
+
+        Assert.Equal(
+            Enumerable.Range(0, 12).Select(i => (i < 3, $"acceptor-{i % 3}")),
+            known.Select(one => (one.IsMine, one.Acceptors![0]))
+        );
+        Assert.Equal(Enumerable.Range(0, 12).Select(i => i % 3), records.Select(record => record.Recorded.Sequence));
+        Assert.Equal([1L, 2L, 3L], await host.QueryAsync("select ballot from chunk_decisions order by chunk_id", row => row.GetInt64(0)));
+
+        async Task<T[]> TogetherAsync<T>(Func<int, Task<T>> call)
+        {
+            await using var connection = await host.Source.OpenConnectionAsync(Ct);
+            await using var transaction = await connection.BeginTransactionAsync(Ct);
+            await connection.ExecuteAsync("lock table chunk_decisions", [], Ct);
+            var calls = Task.WhenAll(Enumerable.Range(0, 12).Select(call));
+            await transaction.CommitAsync(Ct);
+            return await calls;
+        }
+    }
+
+    [Theory]
+    [InlineData("object_id", "a", 0, false)]
+    [InlineData("object_id", "a", 64, true)]
+    [InlineData("object_id", "a", 65, false)]
+    [InlineData("object_id", "a.", 1, false)]
+    [InlineData("sha256_hex", "a", 63, false)]
+    [InlineData("sha256_hex", "a", 64, true)]
+    [InlineData("sha256_hex", "a", 65, false)]
+    [InlineData("sha256_hex", "A", 64, false)]
+    public async Task The_database_checks_ids_and_checksums_itself(string domain, string text, int times, bool isValid)
+    {
+        await using var source = NpgsqlDataSource.Create(await MetadataHost.CreateDatabaseAsync(servers, Ct));
+
+        var refusal = await Record.ExceptionAsync(() => source.ExecuteAsync($"select repeat($1, $2)::{domain}", [text, times], Ct));
+
+        Assert.Equal(isValid ? null : PostgresErrorCodes.CheckViolation, ((PostgresException?)refusal)?.SqlState);
     }
 
     [Fact]
