@@ -18,6 +18,9 @@ public sealed partial class NetworkMonitor(
 
     private const int ConcurrentPings = 16;
 
+    /// <summary>The interval while the nodes are resting. A node that answers is still healthy at the next ping.</summary>
+    private static readonly TimeSpan _restingEvery = TimeSpan.FromSeconds(9);
+
     private static readonly TimeSpan _listEvery = TimeSpan.FromSeconds(15);
 
     private readonly ChangeSignal _found = new();
@@ -45,7 +48,7 @@ public sealed partial class NetworkMonitor(
             var started = time.GetTimestamp();
             await PingAllAsync(ct);
             nodes.Forget();
-            var rest = every - time.GetElapsedTime(started);
+            var rest = (nodes.AreResting && every < _restingEvery ? _restingEvery : every) - time.GetElapsedTime(started);
             if (rest > TimeSpan.Zero)
             {
                 await ChangeSignal.WaitAsync(found, rest, time, ct);

@@ -54,6 +54,18 @@ public sealed class NodeRecord(string nodeUrl, TimeProvider time)
 
     public string NodeUrl => nodeUrl;
 
+    /// <summary>Whether the node has answered all recent pings.</summary>
+    public bool IsSteady
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _outcomes.MeanOfLast(RecentOutcomes) >= 1;
+            }
+        }
+    }
+
     public void PingAnswered(double latencyMs)
     {
         lock (_lock)

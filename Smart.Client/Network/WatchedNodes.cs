@@ -10,8 +10,16 @@ public sealed class WatchedNodes(TimeProvider time)
     /// <summary>How long a node is watched after a manifest or the list of nodes last contained it.</summary>
     private static readonly TimeSpan _forgetAfter = TimeSpan.FromMinutes(10);
 
+    /// <summary>Longer than the pauses in which a playback uses up its buffer.</summary>
+    private static readonly TimeSpan _restAfter = TimeSpan.FromSeconds(30);
+
     private readonly ConcurrentDictionary<string, NodeRecord> _nodes = new();
     private readonly Lock _adding = new();
+    private long _transferredAt = time.GetTimestamp();
+
+    /// <summary>Whether nothing has been downloaded for a while, and no node has missed one of its recent pings.</summary>
+    public bool AreResting =>
+        time.GetElapsedTime(Volatile.Read(ref _transferredAt)) > _restAfter && _nodes.Values.All(node => node.IsSteady);
 
     public IReadOnlyList<NodeReading> Readings =>
         [.. _nodes.Values.Select(node => node.Read()).OrderBy(node => node.NodeUrl, StringComparer.Ordinal)];
@@ -73,5 +81,9 @@ public sealed class WatchedNodes(TimeProvider time)
                 .Select(node => node.Url),
         ];
 
-    public void Record(TransferSample sample) => Find(sample.NodeUrl)?.Transferred(sample.Duration, sample.Bytes, sample.Succeeded);
+    public void Record(TransferSample sample)
+    {
+        Volatile.Write(ref _transferredAt, time.GetTimestamp());
+        Find(sample.NodeUrl)?.Transferred(sample.Duration, sample.Bytes, sample.Succeeded);
+    }
 }

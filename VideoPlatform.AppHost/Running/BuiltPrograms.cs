@@ -26,7 +26,7 @@ internal static class BuiltPrograms
                 )
                 .WithEnvironment("STATE_DIRECTORY", Directory.CreateDirectory(StateFolder.DataOf(builder, project.Name)).FullName)
                 // With Aspire's default, exports every second, the start takes 74 seconds of CPU time instead of 63.
-                .WithEnvironment("OTEL_METRIC_EXPORT_INTERVAL", "15000")
+                .WithEnvironment("OTEL_METRIC_EXPORT_INTERVAL", "30000")
                 .WithEnvironment("OTEL_BSP_SCHEDULE_DELAY", "5000")
                 .WithEnvironment("OTEL_BLRP_SCHEDULE_DELAY", "5000")
                 // Aspire's default, always_on, would trace the answers to polls, although their senders do not.

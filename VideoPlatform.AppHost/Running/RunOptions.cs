@@ -61,7 +61,8 @@ internal static class RunOptions
             ("ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL", Loopback(18889, ephemeral)),
             ("ASPIRE_RESOURCE_SERVICE_ENDPOINT_URL", Loopback(18890, ephemeral)),
         ];
-        settings.AddRange(
+        settings.InsertRange(
+            0, // the command line takes precedence
             profile
                 .Where(variable => ephemeral || Environment.GetEnvironmentVariable(variable.Name) is null or "")
                 .Select(variable =>

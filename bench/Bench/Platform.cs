@@ -25,7 +25,7 @@ namespace Bench;
 /// <param name="PeerFiles">A folder that a plain nginx serves as the resource <c>peer</c>. <see langword="null"/> starts no nginx.</param>
 /// <param name="UploadSettings">Additional settings of Upload.Api.</param>
 /// <param name="StoreSettings">Additional settings of the storage nodes and the metadata service.</param>
-/// <param name="AsShipped">Uses the default settings with all limits. Only <paramref name="Workers"/> still applies.</param>
+/// <param name="AsShipped">Has the default settings, all limits and the dashboard. Only <paramref name="Workers"/> still applies.</param>
 /// <param name="ApiReplicas">Number of Upload.Api processes, and of Streaming.Api processes.</param>
 public sealed record PlatformOptions(
     int Workers = 2,
@@ -81,7 +81,8 @@ public sealed class Platform : IAsyncDisposable
                     $"--Replicas:streaming-api={options.ApiReplicas}",
                 ],
                 builder => Configure(builder, options),
-                ct
+                ct,
+                withDashboard: options.AsShipped
             ),
             options
         );

@@ -17,6 +17,13 @@ public sealed class AppHostRun : IAsyncDisposable
 
     private static readonly TimeSpan _startWithin = TimeSpan.FromMinutes(3);
 
+    private static readonly string[] _dashboardAddresses =
+    [
+        "ASPNETCORE_URLS",
+        "ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL",
+        "ASPIRE_RESOURCE_SERVICE_ENDPOINT_URL",
+    ];
+
     private readonly PortBlock _ports = PortBlock.Reserve();
     private readonly DirectoryInfo _state = Directory.CreateTempSubdirectory("videoplatform-test-");
     private DistributedApplication? _application;
@@ -36,10 +43,12 @@ public sealed class AppHostRun : IAsyncDisposable
 
     /// <param name="settings">Command-line settings, for example <c>--Replicas:streaming-api=3</c>.</param>
     /// <param name="change">Changes the model before it is built.</param>
+    /// <param name="withDashboard">Starts the dashboard too. Without it, nothing receives the services' telemetry.</param>
     public static async Task<AppHostRun> CreateAsync(
         IEnumerable<string> settings,
         Action<IDistributedApplicationTestingBuilder> change,
-        CancellationToken ct
+        CancellationToken ct,
+        bool withDashboard = false
     )
     {
         AppHostRun run = new();
@@ -56,8 +65,10 @@ public sealed class AppHostRun : IAsyncDisposable
                 "--Gateway:RequestsPerSecond=100000",
                 "--Logging:LogLevel:Default=Warning",
                 "--Logging:LogLevel:VideoPlatform.AppHost.Resources=None",
+                .. withDashboard ? _dashboardAddresses.Select(name => $"--{name}=http://127.0.0.1:{FreePorts.Tcp()}") : [],
                 .. settings,
             ],
+            (options, _) => options.DisableDashboard = !withDashboard,
             ct
         );
         change(builder);

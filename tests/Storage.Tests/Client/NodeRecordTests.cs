@@ -125,6 +125,30 @@ public sealed class NodeRecordTests
     }
 
     [Fact]
+    public void Nodes_rest_only_while_nothing_is_downloaded_and_all_of_them_answer()
+    {
+        WatchedNodes nodes = new(_time);
+        nodes.Watch(["http://a", "http://b"]);
+        nodes.Find("http://a")!.PingAnswered(1);
+        _time.Advance(TimeSpan.FromSeconds(31));
+        Assert.False(nodes.AreResting); // one is unknown
+        var other = nodes.Find("http://b")!;
+        other.PingFailed();
+        for (var pings = 0; pings < 5; pings++)
+        {
+            Assert.False(nodes.AreResting);
+            other.PingAnswered(1);
+        }
+
+        Assert.True(nodes.AreResting);
+        nodes.Record(new TransferSample("http://a", TimeSpan.FromSeconds(1), 1, true));
+        _time.Advance(TimeSpan.FromSeconds(30));
+        Assert.False(nodes.AreResting);
+        _time.Advance(TimeSpan.FromSeconds(1));
+        Assert.True(nodes.AreResting);
+    }
+
+    [Fact]
     public void At_most_64_nodes_are_watched_and_who_is_named_no_more_is_forgotten()
     {
         WatchedNodes nodes = new(_time);
