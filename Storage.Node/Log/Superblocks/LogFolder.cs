@@ -49,10 +49,13 @@ public sealed class LogFolder(ILogDisk disk, long superblockBytes) : IDisposable
         }
     }
 
+    /// <summary>Whether a batch can begin at this offset of a superblock.</summary>
+    public bool HasRoomAt(long offset) => offset < superblockBytes;
+
     /// <summary>Returns the active superblock, or a new one if that is full or missing. Its file and name are durable.</summary>
     public Superblock Writable()
     {
-        if (Active is { } active && active.End < superblockBytes)
+        if (Active is { } active && HasRoomAt(active.End))
         {
             return active;
         }
