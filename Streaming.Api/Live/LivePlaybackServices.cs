@@ -19,6 +19,7 @@ internal static class LivePlaybackServices
             return Task.CompletedTask;
         });
 
+        // A stream is dropped at most a sixth later than configured.
         static TimeSpan Every(IServiceProvider provider) => TimeSpan.FromSeconds(provider.GetOptions<LiveOptions>().IdleSeconds / 6.0);
     }
 }
