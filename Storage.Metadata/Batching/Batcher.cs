@@ -10,7 +10,8 @@ internal sealed record BatchLimits(int MaxItems, int MaxWeight = int.MaxValue, T
 /// <summary>
 /// Combines concurrent calls into batches that share a round trip and an fsync. One batch runs at a time, and the next fills up meanwhile.
 /// With <see cref="BatchLimits.Linger"/>, it waits for as many items as were present when the last one ended, so that callers which commit
-/// one chunk after the other stay together. A lone caller waits once after others have left, and then no more.
+/// one chunk after the other stay together. That number falls by at most a quarter with each batch, so that callers which were late once
+/// are waited for again. A lone caller waits a few times after others have left, and then no more.
 /// </summary>
 internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
 {
@@ -112,7 +113,7 @@ internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
         {
             var results = await _work([.. batch.Select(waiting => waiting.Item)], _stop.Token);
             // Counted before the callers get their results, because they could return immediately and count twice.
-            _expected = _bounds.Linger > TimeSpan.Zero ? batch.Count + _waiting.Reader.Count : 0;
+            _expected = _bounds.Linger > TimeSpan.Zero ? Math.Max(batch.Count + _waiting.Reader.Count, _expected * 3 / 4) : 0;
             for (var i = 0; i < batch.Count; i++)
             {
                 batch[i].Result.TrySetResult(results[i]);

@@ -11,7 +11,7 @@ public sealed class BatcherTests : IAsyncDisposable
     private static readonly TimeSpan _linger = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan _within = TimeSpan.FromSeconds(30);
 
-    private readonly FakeTimeProvider _time = new();
+    private readonly Clock _time = new();
     private readonly Channel<IReadOnlyList<int>> _begun = Channel.CreateUnbounded<IReadOnlyList<int>>();
     private readonly SemaphoreSlim _ends = new(0);
     private readonly Batcher<int, int> _batcher;
@@ -47,23 +47,33 @@ public sealed class BatcherTests : IAsyncDisposable
     public async Task A_caller_that_does_not_return_delays_only_one_batch()
     {
         await OneAnsweredAndTwoWaitingAsync();
-        var next = NextBatchAsync();
-        await Poll.UntilAsync(
-            () =>
-            {
-                _time.Advance(_linger);
-                return next.IsCompleted;
-            },
-            isBegun => isBegun,
-            _within,
-            "the batch"
-        );
-        Assert.Equal([2, 3], await next);
+        Assert.Equal([2, 3], await AfterLingerAsync());
 
         _ends.Release(2);
         await Task.WhenAll(_waiting).WaitAsync(_within, Ct);
         await Task.WhenAll(_batcher.DoAsync(5, Ct), _batcher.DoAsync(6, Ct)).WaitAsync(_within, Ct);
         Assert.Equal([5, 6], await NextBatchAsync());
+    }
+
+    [Fact]
+    public async Task Callers_that_were_late_once_are_waited_for_again()
+    {
+        _ = _batcher.DoAsync(0, Ct);
+        await NextBatchAsync();
+        _waiting = [.. Enumerable.Range(1, 8).Select(item => _batcher.DoAsync(item, Ct))];
+        _ends.Release(100);
+        await Task.WhenAll(_waiting).WaitAsync(_within, Ct);
+        await NextBatchAsync();
+        var alone = _batcher.DoAsync(9, Ct);
+        Assert.Equal([9], await AfterLingerAsync());
+        await alone;
+
+        var timers = _time.Timers;
+        _ = _batcher.DoAsync(10, Ct);
+        await Poll.UntilAsync(() => _time.Timers, now => now > timers, _within, "a batch that lingers");
+        _waiting = [.. Enumerable.Range(11, 5).Select(item => _batcher.DoAsync(item, Ct))];
+
+        Assert.Equal([10, 11, 12, 13, 14, 15], await NextBatchAsync());
     }
 
     [Fact]
@@ -92,5 +102,34 @@ public sealed class BatcherTests : IAsyncDisposable
         await first;
     }
 
+    private async Task<IReadOnlyList<int>> AfterLingerAsync()
+    {
+        var next = NextBatchAsync();
+        await Poll.UntilAsync(
+            () =>
+            {
+                _time.Advance(_linger);
+                return next.IsCompleted;
+            },
+            isBegun => isBegun,
+            _within,
+            "the batch"
+        );
+        return await next;
+    }
+
     private Task<IReadOnlyList<int>> NextBatchAsync() => _begun.Reader.ReadAsync(Ct).AsTask().WaitAsync(_within, Ct);
+
+    private sealed class Clock : FakeTimeProvider
+    {
+        private int _timers;
+
+        public int Timers => Volatile.Read(ref _timers);
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            Interlocked.Increment(ref _timers);
+            return base.CreateTimer(callback, state, dueTime, period);
+        }
+    }
 }
