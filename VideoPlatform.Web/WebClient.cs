@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using VideoPlatform.ServiceDefaults;
@@ -24,7 +23,7 @@ public static class WebClient
         builder.WebHost.UseStaticWebAssets();
 
         // 1. Common services, the platform's API, the visitor's session.
-        builder.AddServiceDefaults(exception => exception is HttpRequestException or SocketException);
+        builder.AddServiceDefaults(exception => exception is HttpRequestException);
         builder.Services.AddValidatedOptions<WebOptions>(WebOptions.Section);
         builder.Services.AddPlatformApi().AddSessions();
         builder.Services.AddLocalization(options => options.ResourcesPath = "Texts");

@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Localization;
@@ -41,7 +40,7 @@ internal static class ActionResults
         {
             return Answer(invocation.HttpContext, refusal.Message, null, true, (int)refusal.Status);
         }
-        catch (Exception exception) when (exception is HttpRequestException or SocketException)
+        catch (HttpRequestException)
         {
             var context = invocation.HttpContext;
             var message = context.Say("The platform is unavailable at the moment. Nothing was changed; try again.");

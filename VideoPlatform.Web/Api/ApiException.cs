@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using System.Text.Json;
 
 namespace VideoPlatform.Web.Api;
@@ -14,7 +13,7 @@ internal sealed class ApiException(HttpStatusCode status, string message) : Exce
         exception switch
         {
             ApiException refusal => (int)refusal.Status,
-            HttpRequestException or SocketException => StatusCodes.Status503ServiceUnavailable,
+            HttpRequestException => StatusCodes.Status503ServiceUnavailable,
             BadHttpRequestException bad => bad.StatusCode,
             _ => StatusCodes.Status500InternalServerError,
         };

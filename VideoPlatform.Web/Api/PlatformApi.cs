@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
+using System.Net.Sockets;
 using System.Text.Json;
 
 namespace VideoPlatform.Web.Api;
@@ -112,7 +113,7 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         }
 
         var completion = asStream ? HttpCompletionOption.ResponseHeadersRead : HttpCompletionOption.ResponseContentRead;
-        var response = await http.SendAsync(request, completion, Aborted);
+        var response = await TransmitAsync(request, completion);
         if (response.IsSuccessStatusCode || response.StatusCode == accept)
         {
             return response;
@@ -121,6 +122,18 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         using (response)
         {
             throw await ApiException.ReadAsync(response, Aborted);
+        }
+    }
+
+    private async Task<HttpResponseMessage> TransmitAsync(HttpRequestMessage request, HttpCompletionOption completion)
+    {
+        try
+        {
+            return await http.SendAsync(request, completion, Aborted);
+        }
+        catch (SocketException exception) // the handler lets this through if a dying replica resets a new connection
+        {
+            throw new HttpRequestException(HttpRequestError.ConnectionError, exception.Message, exception);
         }
     }
 
