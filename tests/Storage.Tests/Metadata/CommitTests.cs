@@ -208,6 +208,30 @@ public sealed class CommitTests(Servers servers)
         }
     }
 
+    /// <summary>Postgres sends a statement's rows although its transaction then fails.</summary>
+    [Theory]
+    [InlineData("chunk_groups")]
+    [InlineData("chunk_decisions")]
+    public async Task A_statement_whose_transaction_fails_at_its_end_gives_no_answer(string table)
+    {
+        await using var host = await MetadataHost.StartAsync(servers, Ct);
+        var nodes = await host.AddNodesAsync(3);
+        var video = await host.CreateVideoAsync();
+        var chunk = ChunkNames.Chunk(Guid.Parse(video), 0);
+        Array.ForEach(nodes, node => node.Chunks[chunk] = _bytes);
+        await host.ExecuteAsync(
+            $"""
+            create function refuse() returns trigger language plpgsql as $$ begin raise exception 'refused'; end $$;
+            create constraint trigger refuse after insert on {table} initially deferred for each row execute function refuse();
+            """
+        );
+
+        var answer = await host.PostAsync($"/chunk/{chunk}/commit", MetadataHost.Commit(video, _bytes, nodes.Select(node => node.Url)));
+
+        Assert.Equal(500, answer.Status);
+        RouteTests.AssertError(await host.GetAsync($"/chunk/{chunk}"), 404, "Chunk not found");
+    }
+
     [Theory]
     [InlineData("object_id", "a", 0, false)]
     [InlineData("object_id", "a", 64, true)]
