@@ -118,22 +118,24 @@ public sealed class ConversionTests(Servers servers)
         private readonly CancellationTokenSource _end = new();
         private readonly Task<int> _reads;
 
-        public Reading(MetadataHost host, string chunk) =>
-            _reads = Task.Run(async () =>
-            {
-                var reads = 0;
-                while (!_end.IsCancellationRequested)
-                {
-                    using var answer = await host.Http.GetAsync($"/chunk/{chunk}");
-                    Assert.Equal(
-                        (200, Checksum.HexOf(_bytes)),
-                        ((int)answer.StatusCode, Checksum.HexOf(await answer.Content.ReadAsByteArrayAsync()))
-                    );
-                    reads++;
-                }
+        /// <summary>Begins the first read before it returns.</summary>
+        public Reading(MetadataHost host, string chunk) => _reads = ReadAsync(host, chunk);
 
-                return reads;
-            });
+        private async Task<int> ReadAsync(MetadataHost host, string chunk)
+        {
+            var reads = 0;
+            while (!_end.IsCancellationRequested)
+            {
+                using var answer = await host.Http.GetAsync($"/chunk/{chunk}");
+                Assert.Equal(
+                    (200, Checksum.HexOf(_bytes)),
+                    ((int)answer.StatusCode, Checksum.HexOf(await answer.Content.ReadAsByteArrayAsync()))
+                );
+                reads++;
+            }
+
+            return reads;
+        }
 
         public async Task<int> EndAsync()
         {

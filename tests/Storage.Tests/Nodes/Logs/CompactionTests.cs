@@ -63,15 +63,16 @@ public sealed class CompactionTests
         await using LogHost host = new(disk, SuperblockBytes);
         await FillAsync(host);
         using CancellationTokenSource stop = new();
-        var reads = 0;
+        TaskCompletionSource begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
         var reading = Task.Run(() =>
         {
-            while (!stop.IsCancellationRequested)
+            begun.SetResult();
+            do
             {
                 Verify(host);
-                reads++;
-            }
+            } while (!stop.IsCancellationRequested);
         });
+        await begun.Task; // on a busy machine, all compactions can end before the reader gets a thread
         for (var round = 0; round < 20; round++)
         {
             await host.Log.Compaction.RunAsync(0.05, CancellationToken.None);
@@ -79,7 +80,7 @@ public sealed class CompactionTests
 
         await stop.CancelAsync();
         await reading;
-        Assert.True(reads > 0);
+        Assert.Contains(disk.Steps, step => step is Step.Deleted);
     }
 
     [Fact]
