@@ -13,20 +13,28 @@ public delegate Task<bool> SegmentOffer(int first, IReadOnlyList<TrackPart> part
 /// <summary>The audio task: encodes each track as a whole, because audio encoded in chunks has audible gaps.</summary>
 public sealed class AudioEncoder(FfmpegRunner ffmpeg)
 {
-    /// <param name="sourcePath">The source, or the normalized file if the plan has one.</param>
+    /// <summary>The opening is encoded twice, so it is at most this part of the sound.</summary>
+    private const double MaxOpeningPart = 0.08;
+
+    /// <summary>The encoder looks two frames ahead. With this much more sound, the opening has the same bytes as in the whole track.</summary>
+    private const double OpeningMarginSeconds = 0.5;
+
+    /// <param name="source">The source, or the normalized file if the plan has one.</param>
     /// <param name="scratchDir">Existing directory for the result's files.</param>
     /// <param name="offer">Called while the encoding continues, or <see langword="null"/>. The result has all segments.</param>
     /// <exception cref="MediaFailureException">See the failure's category.</exception>
     public async Task<AudioResult> EncodeAsync(
         MediaPlan plan,
-        string sourcePath,
+        SourceFile source,
         string scratchDir,
         IProgress<double>? progress,
         SegmentOffer? offer,
         CancellationToken ct
     )
     {
-        var path = Path.GetFullPath(sourcePath);
+        var offered = offer is null ? 0 : await OfferOpeningAsync(plan, source, scratchDir, offer, ct);
+        await source.FetchAllAsync(ct);
+        var path = source.Path;
         var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
         try
         {
@@ -43,7 +51,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
                 return new AudioResult { Tracks = [], Whole = await WholeAsync(plan, workDir, scratchDir, ct) };
             }
 
-            var splitting = SplitAsync(plan, workDir, scratchDir, encoding, offer, ct);
+            var splitting = SplitAsync(plan, workDir, scratchDir, encoding, offer, offered, ct);
             // Both must end before the folders are removed. If ffmpeg fails, that also explains why its output is incomplete.
             await Task.WhenAll(encoding, splitting).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             var messages = await encoding;
@@ -62,6 +70,47 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         }
     }
 
+    /// <summary>Offers the first segments before the rest of the source is fetched.</summary>
+    /// <returns>The number of segments that were taken.</returns>
+    private async Task<int> OfferOpeningAsync(
+        MediaPlan plan,
+        SourceFile source,
+        string scratchDir,
+        SegmentOffer offer,
+        CancellationToken ct
+    )
+    {
+        var count = Math.Min(plan.Settings.OpeningSegments, (int)((plan.Layout?.SegmentEnds.Count ?? 0) * MaxOpeningPart));
+        if (count == 0 || source.IsComplete)
+        {
+            return 0;
+        }
+
+        await source.FetchAsync(plan.Layout!.RangesOf(count), ct);
+        var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
+        try
+        {
+            var seconds = VideoPlan.SecondsOf(plan.Video!.Segments[count].Start) + OpeningMarginSeconds;
+            var command = FfmpegCommand.Of(plan.Settings, AudioArguments.Build(plan, source.Path, seconds), workDir, source.Path);
+            if (await ffmpeg.RunAsync(command, ct) is not "")
+            {
+                return 0; // it may have read bytes that were not fetched
+            }
+
+            var tracks = await SplitAsync(plan, workDir, scratchDir, Task.CompletedTask, offer: null, offered: 0, ct);
+            var parts = tracks.Select(track => track with { Segments = [.. track.Segments.Take(count)] }).ToList();
+            return tracks.All(track => track.Segments.Count > count) && await offer(0, parts, ct) ? count : 0;
+        }
+        catch (MediaFailureException)
+        {
+            return 0; // the whole source decides
+        }
+        finally
+        {
+            Directory.Delete(workDir, recursive: true);
+        }
+    }
+
     /// <summary>Cuts the tracks while ffmpeg writes them, all at the same pace.</summary>
     private async Task<IReadOnlyList<TrackPart>> SplitAsync(
         MediaPlan plan,
@@ -69,6 +118,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         string scratchDir,
         Task encoding,
         SegmentOffer? offer,
+        int offered,
         CancellationToken ct
     )
     {
@@ -78,7 +128,6 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
             .ToList();
         try
         {
-            var offered = 0;
             for (var isOver = false; !isOver; )
             {
                 isOver = true;

@@ -13,7 +13,7 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
     public async Task<ChunkResult> EncodeAsync(
         MediaPlan plan,
         int chunkIndex,
-        string sourcePath,
+        SourceFile source,
         string scratchDir,
         IProgress<double>? progress,
         CancellationToken ct
@@ -21,7 +21,28 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
     {
         var chunk = plan.Chunks[chunkIndex];
         plan = plan.For(chunk);
-        var path = Path.GetFullPath(sourcePath);
+        var path = source.Path;
+        if (plan.Layout is { } layout && !source.IsComplete)
+        {
+            await source.FetchAsync(layout.RangesOf(chunk.FirstSegment + chunk.SegmentCount), ct);
+            try
+            {
+                // Bytes that were not fetched look like damage, so only a flawless result counts.
+                if (
+                    await TryAsync(chunk.SeekSeconds, coversHoles: false) is { DecoderMessages: "" } result
+                    && result.Frames == chunk.Frames
+                )
+                {
+                    return result;
+                }
+            }
+            catch (MediaFailureException)
+            {
+                // Try again with the whole source.
+            }
+        }
+
+        await source.FetchAllAsync(ct);
         // Frames are missing if the source's index is inexact or the media is damaged. Reading from further back helps only against the
         // first. The last attempt fills holes.
         (double? Seek, bool CoversHoles)[] ways = chunk.SeekSeconds is null

@@ -18,6 +18,9 @@ public sealed record MediaPlan
     /// <summary>The copied tracks, if the source needs no encoding. There are no chunk and audio tasks then.</summary>
     public CopiedTracks? Copied { get; init; }
 
+    /// <summary>Which bytes of the source each segment needs, or <see langword="null"/> if every task needs all.</summary>
+    public SourceLayout? Layout { get; init; }
+
     /// <summary>Demuxer for the file that chunk and audio tasks read.</summary>
     public required string Demuxer { get; init; }
 
@@ -66,6 +69,14 @@ public sealed record MediaPlan
                 Renditions = [.. result.Renditions.Where(part => names.Contains(part.Name))],
             }
             : result;
+}
+
+/// <param name="SegmentEnds">For each segment, the position up to which the source is read for its picture and sound.</param>
+/// <param name="MediaEnd">The position after the media data. The index can follow there.</param>
+public sealed record SourceLayout(IReadOnlyList<long> SegmentEnds, long MediaEnd)
+{
+    /// <summary>Returns the bytes that are needed to encode the first <paramref name="segments"/> segments.</summary>
+    public IEnumerable<(long Start, long End)> RangesOf(int segments) => [(0, SegmentEnds[segments - 1]), (MediaEnd, long.MaxValue)];
 }
 
 /// <summary>What the probe found. Stored as the version's probe data.</summary>

@@ -18,12 +18,12 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
 
     private const double TruncatedSlackSeconds = 2;
 
-    /// <param name="sourcePath">The uploaded source. Its file extension is ignored.</param>
+    /// <param name="source">The uploaded source. Its file extension is ignored.</param>
     /// <param name="scratchDir">An existing directory for this task. <see cref="MediaPlan.Normalized"/> is written there.</param>
     /// <exception cref="MediaUnusableException">The source cannot become a video.</exception>
     /// <exception cref="MediaFailureException">Any other failure.</exception>
     public async Task<MediaPlan> PlanAsync(
-        string sourcePath,
+        SourceFile source,
         string scratchDir,
         MediaSettings settings,
         IProgress<double>? progress,
@@ -33,7 +33,12 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
         try
         {
-            return await PlanAsync(Path.GetFullPath(sourcePath), workDir, scratchDir, settings, progress, ct);
+            if (await PlanFromIndexAsync(source, workDir, settings, ct) is { } plan)
+            {
+                return plan;
+            }
+            await source.FetchAllAsync(ct);
+            return await PlanAsync(source.Path, workDir, scratchDir, settings, progress, ct);
         }
         catch (MediaFailureException failure) when (failure.Failure.Category is FailureCategory.Unknown or FailureCategory.Crash)
         {
@@ -47,6 +52,55 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         finally
         {
             Directory.Delete(workDir, recursive: true);
+        }
+    }
+
+    /// <summary>Plans a large MP4 from its index and a few pictures (ADR 32).</summary>
+    /// <returns><see langword="null"/> if anything about the source is unusual. Only the whole file can show what it is.</returns>
+    private async Task<MediaPlan?> PlanFromIndexAsync(SourceFile source, string workDir, MediaSettings settings, CancellationToken ct)
+    {
+        if (
+            source.Bytes < settings.MinIndexedBytes
+            || settings.CopiedSegmentBytes > 0
+            || await Mp4Index.FetchAsync(source, ct) is not { } mp4
+        )
+        {
+            return null;
+        }
+        try
+        {
+            await ContentSniffer.CheckAsync(source.Path, ct);
+            var prober = new SourceProbe(ffmpeg, settings, workDir);
+            var probe = await prober.ProbeAsync(source.Path, null, ct);
+            prober.Check(probe);
+            if (!Mp4Times.Supports(mp4, probe))
+            {
+                return null;
+            }
+
+            var indexing = Mp4Times.ReadAsync(mp4, prober, source, probe, settings.MaxFrames, ct);
+            var sampling = FetchSamplesAsync(prober, probe);
+            await Task.WhenAll(sampling, indexing);
+            if (
+                await sampling is not { HasErrors: false, IsInterlaced: false } samples
+                || await indexing is not { Frames: { Repeated: 0, Strays: 0 } } index
+            )
+            {
+                return null;
+            }
+            Check(probe, probe, index, isWhole: false);
+            var plan = Assemble(source.Path, probe, probe, samples, index, null, settings);
+            return plan with { Layout = mp4.LayoutOf(plan, index) };
+        }
+        catch (MediaFailureException)
+        {
+            return null;
+        }
+
+        async Task<PictureSamples> FetchSamplesAsync(SourceProbe prober, IMediaAnalysis probe)
+        {
+            await source.FetchAsync(mp4.RangesAt(probe, PictureSamples.Starts(probe), PictureSamples.Packets), ct);
+            return await PictureSamples.ReadAsync(prober, source.Path, probe, ct);
         }
     }
 

@@ -30,6 +30,9 @@ public sealed record MediaSettings
     /// <summary>A source is copied instead of encoded if none of its segments has more bytes than this. 0 disables copying.</summary>
     public int CopiedSegmentBytes { get; init; }
 
+    /// <summary>From this size on, an MP4 is planned from its index and fetched in parts. A smaller one arrives sooner whole.</summary>
+    public long MinIndexedBytes { get; init; } = 32 << 20;
+
     /// <summary>Number of chunks, from the first on, with a candidate for the poster.</summary>
     public int PosterCandidates { get; init; } = 4;
 

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Diagnostics.Metrics;
 using System.Net;
 using Amazon.S3;
@@ -32,8 +33,6 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
 {
     /// <summary>Larger files are sent in parts: S3 accepts 5 GiB in one PUT, and a request's timeout covers its whole body.</summary>
     private const long SinglePutBytes = 64L << 20;
-
-    private const int ParallelParts = 4;
 
     private static readonly Counter<long> _written = new Meter("VideoPlatform.Objects").CreateCounter<long>(
         "videoplatform.object.written",
@@ -168,40 +167,27 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
         return await CopyToAsync(key, target, ct);
     }
 
-    /// <summary>Downloads an object, several parts in parallel, because stores limit the rate of a connection.</summary>
-    /// <param name="bytes">The object's size.</param>
-    /// <exception cref="HttpIOException">A part ended too early.</exception>
+    /// <summary>Copies the bytes from <paramref name="start"/> up to <paramref name="end"/> to the same place in an existing file.</summary>
+    /// <exception cref="HttpIOException">The object ended too early.</exception>
     /// <exception cref="TimeoutException">The store sent nothing for <see cref="ReadTimeout"/>.</exception>
-    public async Task DownloadAsync(string key, string path, long bytes, CancellationToken ct)
+    /// <returns>False if the object does not exist.</returns>
+    public async Task<bool> DownloadAsync(string key, string path, long start, long end, CancellationToken ct)
     {
-        await File.WriteAllBytesAsync(path, [], ct); // an empty object has no parts
-        await Parallel.ForEachAsync(
-            Enumerable.Range(0, (int)((bytes + PartBytes - 1) / PartBytes)),
-            new ParallelOptions { MaxDegreeOfParallelism = ParallelParts, CancellationToken = ct },
-            async (part, stop) =>
-            {
-                var from = (long)part * PartBytes;
-                var end = Math.Min(from + PartBytes, bytes);
-                await using var source = await OpenReadAsync(key, from, end - 1, stop) ?? Stream.Null;
-                await using FileStream target = new(
-                    path,
-                    new FileStreamOptions
-                    {
-                        Mode = FileMode.Open,
-                        Access = FileAccess.Write,
-                        Share = FileShare.ReadWrite,
-                        BufferSize = 0,
-                        Options = FileOptions.Asynchronous,
-                    }
-                );
-                target.Position = from;
-                await CopyAsync(source, target, stop);
-                if (target.Position != end)
-                {
-                    throw new HttpIOException(HttpRequestError.ResponseEnded, $"The download of {key} ended too early.");
-                }
-            }
-        );
+        await using var source = await OpenReadAsync(key, start, end - 1, ct);
+        if (source is null)
+        {
+            return false;
+        }
+
+        await using FileStream target = new(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, 0, FileOptions.Asynchronous);
+        target.Position = start;
+        await CopyAsync(source, target, ct);
+        if (target.Position != end)
+        {
+            throw new HttpIOException(HttpRequestError.ResponseEnded, $"The download of {key} ended too early.");
+        }
+
+        return true;
     }
 
     /// <summary>Appends an object to a stream.</summary>
@@ -261,14 +247,14 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
 
     private async Task CopyAsync(Stream source, Stream target, CancellationToken ct)
     {
-        var buffer = new byte[1 << 20];
+        using var buffer = MemoryPool<byte>.Shared.Rent(1 << 20);
         while (true)
         {
             int read;
             using var patience = ct.Within(ReadTimeout);
             try
             {
-                read = await source.ReadAsync(buffer, patience.Token);
+                read = await source.ReadAsync(buffer.Memory, patience.Token);
             }
             catch (Exception exception) when (patience.IsCancellationRequested && !ct.IsCancellationRequested)
             {
@@ -280,7 +266,7 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
                 return;
             }
 
-            await target.WriteAsync(buffer.AsMemory(0, read), ct);
+            await target.WriteAsync(buffer.Memory[..read], ct);
         }
     }
 }

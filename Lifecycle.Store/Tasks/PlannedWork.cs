@@ -8,14 +8,7 @@ public sealed record PlannedTask(TaskKind Kind, int Ordinal, TaskTrigger Trigger
 /// <param name="Audio">The weight of the audio task, or <see langword="null"/> if there is none.</param>
 /// <param name="Slots">The worker slots that a chunk takes.</param>
 /// <param name="Probe">The properties of the source, as JSON.</param>
-/// <param name="SourceSha256">The hash of a source that arrived in parts, or <see langword="null"/> if it is already known.</param>
-public sealed record PlannedWork(
-    IReadOnlyList<double> Chunks,
-    double? Audio,
-    int Slots = 1,
-    string? Probe = null,
-    byte[]? SourceSha256 = null
-)
+public sealed record PlannedWork(IReadOnlyList<double> Chunks, double? Audio, int Slots = 1, string? Probe = null)
 {
     /// <summary>
     /// Whether the first chunk lets the video be played early. It then precedes the audio, because the worker that made the plan has the

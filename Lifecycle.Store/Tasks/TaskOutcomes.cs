@@ -46,8 +46,8 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
             {
                 var (transaction, _, video, job) = run;
                 await transaction.Connection.ExecuteAsync(
-                    "update videos set source_sha256 = coalesce($2, source_sha256), probe = coalesce($3::jsonb, probe) where id = $1",
-                    [video.Id, work.SourceSha256, work.Probe],
+                    "update videos set probe = coalesce($2::jsonb, probe) where id = $1",
+                    [video.Id, work.Probe],
                     ct
                 );
                 await WriteEndAsync(run, TaskTrigger.Completed, TimeSpan.Zero, output, null, ct);
@@ -82,6 +82,14 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     /// <summary>Whether the video's bytes arrived in parts, so that the whole source has not been hashed yet.</summary>
     public Task<bool> LacksSourceDigestAsync(Guid videoId, CancellationToken ct) =>
         database.Source.ScalarAsync<bool>("select source_sha256 is null from videos where id = $1", [videoId], ct);
+
+    /// <summary>Stores the SHA-256 of the source of a task's video. Does nothing if the lease was lost.</summary>
+    public Task StoreSourceDigestAsync(ClaimedTask task, byte[] sha256, CancellationToken ct) =>
+        database.Source.ExecuteAsync(
+            "update videos v set source_sha256 = $3 from tasks t where t.id = $1 and t.lease_token = $2 and v.id = t.video_id",
+            [task.TaskId, task.LeaseToken, sha256],
+            ct
+        );
 
     /// <summary>Completes a chunk or the audio. The last one makes the finalizing task runnable.</summary>
     /// <param name="early">Segments that players can load from now on.</param>

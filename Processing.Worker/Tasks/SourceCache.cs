@@ -3,8 +3,8 @@ using Lifecycle.Contracts.Storage;
 namespace Processing.Worker.Tasks;
 
 /// <summary>
-/// Caches sources on this worker's disk. Each source is downloaded once, however many tasks need it. Above the size limit, the least
-/// recently used sources are removed, but never one in use.
+/// Caches sources on this worker's disk. Each part of a source is downloaded once, when the first task needs it. Above the size limit, the
+/// least recently used sources are removed, but never one in use.
 /// </summary>
 public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, WorkerOptions options)
 {
@@ -27,9 +27,9 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
         {
             if (!_entries.TryGetValue(key, out entry!))
             {
-                // The download ignores the cancellation of the task that started it, because others can be waiting for it.
+                // This ignores the cancellation of the task that started it, because others can be waiting for it.
                 entry = new(Path.Combine(scratch.Sources, Guid.NewGuid().ToString("N")));
-                entry.Download = DownloadAsync(key, entry);
+                entry.Creation = CreateAsync(key, entry);
                 _entries.Add(key, entry);
             }
 
@@ -39,8 +39,7 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
 
         try
         {
-            await entry.Download!.WaitAsync(ct);
-            return new(entry.Path, () => Leave(entry));
+            return new(await entry.Creation!.WaitAsync(ct), () => Leave(entry));
         }
         catch
         {
@@ -49,29 +48,42 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
         }
     }
 
-    private async Task DownloadAsync(string key, Entry entry)
+    private async Task<SourceFile> CreateAsync(string key, Entry entry)
     {
         await Task.Yield(); // the caller holds the lock
         try
         {
-            var bytes = await objects.SizeAsync(key, CancellationToken.None)
-                ?? throw new MediaFailureException(new(FailureCategory.Storage, "The source is missing from the store.", ""));
+            var bytes = await objects.SizeAsync(key, CancellationToken.None) ?? throw Missing();
             scratch.Admit(bytes);
-            await objects.DownloadAsync(key, entry.Path, bytes, CancellationToken.None);
+            // Allocated now, so that the space is not promised to another source as well.
+            using (var file = File.OpenHandle(entry.Path, FileMode.CreateNew, FileAccess.Write, preallocationSize: bytes))
+            {
+                RandomAccess.SetLength(file, bytes);
+            }
+
             SandboxFiles.LetRead(entry.Path);
             entry.Bytes = bytes;
+            return new(entry.Path, async (start, end, ct) =>
+            {
+                if (!await objects.DownloadAsync(key, entry.Path, start, end, ct))
+                {
+                    throw Missing();
+                }
+            });
         }
         catch
         {
             lock (_gate)
             {
-                _entries.Remove(key); // the next task retries the download
+                _entries.Remove(key); // the next task tries again
             }
 
             File.Delete(entry.Path);
             throw;
         }
     }
+
+    private static MediaFailureException Missing() => new(new(FailureCategory.Storage, "The source is missing from the store.", ""));
 
     private void Leave(Entry entry)
     {
@@ -80,7 +92,7 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
             entry.Users--;
             foreach (
                 var (key, oldest) in _entries
-                    .Where(pair => pair.Value is { Users: 0, Download.IsCompleted: true })
+                    .Where(pair => pair.Value is { Users: 0, Creation.IsCompleted: true })
                     .OrderBy(pair => pair.Value.UsedAt)
                     .ToList()
             )
@@ -100,7 +112,7 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
     {
         public string Path { get; } = path;
 
-        public Task? Download { get; set; }
+        public Task<SourceFile>? Creation { get; set; }
 
         public int Users { get; set; }
 
@@ -111,11 +123,11 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
 }
 
 /// <summary>Keeps a source in the cache until disposed.</summary>
-public sealed class OpenSource(string path, Action leave) : IDisposable
+public sealed class OpenSource(SourceFile file, Action leave) : IDisposable
 {
     private Action? _leave = leave;
 
-    public string Path => path;
+    public SourceFile File => file;
 
     public void Dispose() => Interlocked.Exchange(ref _leave, null)?.Invoke();
 }

@@ -24,7 +24,7 @@ public sealed partial class AudioTask(
         var offered = 0;
         var result = await encoder.EncodeAsync(
             plan.Result,
-            source.Path,
+            source.File,
             scratch,
             progress,
             task.Job == JobKind.Ingest ? new SegmentOffer(OfferAsync) : null,

@@ -23,7 +23,12 @@ public sealed class ChunkTask(
         using var source = await sources.OpenAsync(context, plan, ct);
         await faults.PassAsync(FaultPoint.TaskChunk, ct);
         var started = time.GetTimestamp();
-        var result = await encoder.EncodeAsync(plan.Result, task.Ordinal - FirstOrdinal, source.Path, scratch, progress, ct);
+        var index = task.Ordinal - FirstOrdinal;
+        var encoding = encoder.EncodeAsync(plan.Result, index, source.File, scratch, progress, ct);
+        var hashing =
+            index == SourceDigest.ChunkOf(plan.Result) ? SourceDigest.EnsureAsync(outcomes, task, source.File, ct) : Task.CompletedTask;
+        await Task.WhenAll(encoding, hashing);
+        var result = await encoding;
         metrics.Encoded(plan.Result.DurationSeconds * result.Frames / plan.Result.Video!.Frames, time.GetElapsedTime(started));
         await files.PutAsync(context, result.Files);
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text.Json;
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Store.Jobs;
@@ -31,46 +30,32 @@ public sealed class PlanTask(
             JobKind.Distribute => JobSettings.Distribute(options),
             _ => JobSettings.Transcode(options, await jobs.TranscodeConfigAsync(task, ct)),
         };
-        var planning = planner.PlanAsync(source.Path, scratch, settings, progress, ct);
-        var hashing = DigestAsync(task.VideoId, source.Path, ct);
-        await Task.WhenAll(planning, hashing); // if both fail, the plan's reason is reported
-        var (plan, digest) = (await planning, await hashing);
+        var plan = await planner.PlanAsync(source.File, scratch, settings, progress, ct);
+        if (SourceDigest.ChunkOf(plan) is null)
+        {
+            await SourceDigest.EnsureAsync(outcomes, task, source.File, ct);
+        }
+
         await files.PutAsync(
             context,
             [.. plan.Normalized is { } normalized ? [normalized] : Array.Empty<MediaFile>(), .. plan.Copied?.Files ?? []]
         );
         await faults.PassAsync(FaultPoint.TaskBeforeCommit, ct);
         var output = JsonSerializer.Serialize(new(task.LeaseToken, plan), TaskJson.Default.TaskOutputMediaPlan);
-        return await outcomes.CompletePlanAsync(task, output, Work(plan, task.Job, digest), ct);
+        return await outcomes.CompletePlanAsync(task, output, Work(plan, task.Job), ct);
     }
 
-    private static PlannedWork Work(MediaPlan plan, JobKind kind, byte[]? digest)
+    private static PlannedWork Work(MediaPlan plan, JobKind kind)
     {
         var pixels = plan.Video?.Renditions.Max(rendition => (long)rendition.Width * rendition.Height) ?? 0;
         return new(
             [.. plan.Chunks.Select(chunk => chunk.Cost)],
             plan.NeedsAudioTask ? AudioCostPerSecond * plan.DurationSeconds * plan.Audio.Count : null,
             TranscodeFormats.SlotsOf(plan.Settings.VideoCodec, pixels),
-            kind == JobKind.Ingest ? JsonSerializer.Serialize(plan.Source, TaskJson.Default.SourceInfo) : null,
-            digest
+            kind == JobKind.Ingest ? JsonSerializer.Serialize(plan.Source, TaskJson.Default.SourceInfo) : null
         )
         {
             HasOpening = plan.HasOpening,
         };
-    }
-
-    /// <returns><see langword="null"/> if the upload has already computed the digest.</returns>
-    private async Task<byte[]?> DigestAsync(Guid videoId, string path, CancellationToken ct)
-    {
-        if (!await outcomes.LacksSourceDigestAsync(videoId, ct))
-        {
-            return null;
-        }
-
-        await using FileStream file = new(
-            path,
-            new FileStreamOptions { BufferSize = 1 << 16, Options = FileOptions.Asynchronous | FileOptions.SequentialScan }
-        );
-        return await SHA256.HashDataAsync(file, ct);
     }
 }

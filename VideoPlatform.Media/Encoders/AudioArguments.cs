@@ -21,7 +21,8 @@ internal static class AudioArguments
 
     public static string OutputName(MediaPlan plan, AudioTrackPlan track) => $"{track.Name}.{(IsSegmented(plan) ? "mp4" : "webm")}";
 
-    public static IReadOnlyList<string> Build(MediaPlan plan, string sourcePath) =>
+    /// <param name="seconds">How much to encode, or <see langword="null"/> for all.</param>
+    public static IReadOnlyList<string> Build(MediaPlan plan, string sourcePath, double? seconds = null) =>
         [
             .. FfmpegArguments.Quiet,
             .. FfmpegArguments.Input(plan.Demuxer),
@@ -31,10 +32,10 @@ internal static class AudioArguments
             "-dn",
             "-i",
             FfmpegArguments.FileUrl(sourcePath),
-            .. plan.Audio.SelectMany(track => Track(plan, track)),
+            .. plan.Audio.SelectMany(track => Track(plan, track, seconds)),
         ];
 
-    private static IEnumerable<string> Track(MediaPlan plan, AudioTrackPlan track) =>
+    private static IEnumerable<string> Track(MediaPlan plan, AudioTrackPlan track, double? seconds) =>
         [
             "-map",
             $"0:{track.StreamIndex}",
@@ -45,7 +46,7 @@ internal static class AudioArguments
             "-threads",
             "1",
             "-af",
-            Filters(plan, track),
+            Filters(plan, track) + (seconds is null ? "" : $",atrim=end_sample={(long)(seconds * track.SampleRate)}"),
             .. IsSegmented(plan)
                 ? ["-profile:a", "aac_low", .. FragmentedMuxer, .. _writtenImmediately]
                 : (string[])[.. FfmpegArguments.OnlyMedia, "-f", "webm"],

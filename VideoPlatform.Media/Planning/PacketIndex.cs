@@ -41,9 +41,6 @@ internal static class PacketIndex
     {
         var streams = probe.Raw.Streams.ToDictionary(stream => stream.Index, stream => new StreamTimes(TimeBase.Of(stream), maxFrames));
         var video = probe.Video;
-        // An MP4 has an index of all frames. After a frame that it wrongly calls a key frame, the H.264 decoder leaves frames out, which is
-        // noticed. The HEVC decoder shows damaged ones.
-        var seeksExactly = probe.Demuxer == "mov" && video?.CodecName == "h264";
         List<long> keyFrames = [];
         await prober.ReadAsync(
             path,
@@ -60,7 +57,7 @@ internal static class PacketIndex
                 if (!fields[4].Contains('D'))
                 {
                     times.Add(fields[1], fields[2], keep: index == video?.Index);
-                    if (seeksExactly && index == video?.Index && fields[4].Contains('K') && long.TryParse(fields[1], out var time))
+                    if (index == video?.Index && fields[4].Contains('K') && long.TryParse(fields[1], out var time))
                     {
                         keyFrames.Add(times.Base.ToTicks(time));
                     }
@@ -81,10 +78,7 @@ internal static class PacketIndex
         var isInterlaced = video.IsInterlaced || (await sampling)?.IsInterlaced == true;
         if (packets.MissingTimes == 0 && !isInterlaced && _onePacketOneFrame.Contains(video.CodecName!))
         {
-            var found = FrameTimes.From(packets);
-            return found is { Repeated: 0, Strays: 0 }
-                ? new SourceIndex(found with { KeyFrames = [.. keyFrames.Order()] }, streams)
-                : new SourceIndex(found, streams);
+            return SourceIndex.Of(probe, streams, keyFrames);
         }
 
         var frames = new StreamTimes(packets.Base, maxFrames);
@@ -110,6 +104,19 @@ internal static class PacketIndex
 internal sealed record SourceIndex(FrameTimes? Frames, IReadOnlyDictionary<int, StreamTimes> Streams)
 {
     public long EndTicks => Streams.Values.Where(times => times.Count > 0).Select(times => times.End).DefaultIfEmpty(0).Max();
+
+    /// <summary>Creates the index of a source that has one frame in each packet of its picture.</summary>
+    public static SourceIndex Of(IMediaAnalysis probe, IReadOnlyDictionary<int, StreamTimes> streams, IEnumerable<long> keyFrames)
+    {
+        // An MP4 has an index of all frames. After a frame that it wrongly calls a key frame, the H.264 decoder leaves frames out, which is
+        // noticed. The HEVC decoder shows damaged ones.
+        var seeksExactly = probe is { Demuxer: "mov", Video.CodecName: "h264" };
+        var found = FrameTimes.From(streams[probe.Video!.Index]);
+        return new(
+            seeksExactly && found is { Repeated: 0, Strays: 0 } ? found with { KeyFrames = [.. keyFrames.Order()] } : found,
+            streams
+        );
+    }
 }
 
 /// <summary>The times of one stream, in source time in ticks of 1/90000 s.</summary>
@@ -145,8 +152,13 @@ internal sealed class StreamTimes(TimeBase timeBase, int maxKept)
             MissingTimes++;
             return;
         }
+        Add(time, long.TryParse(duration, out var units) ? units : 0, keep);
+    }
+
+    public void Add(long time, long duration, bool keep)
+    {
         var start = timeBase.ToTicks(time);
-        var length = long.TryParse(duration, out var units) && units > 0 ? timeBase.ToTicks(units) : 0;
+        var length = duration > 0 ? timeBase.ToTicks(duration) : 0;
         if (_held is { } held && _before is { } before && IsFar(held.Start, before) && IsFar(held.Start, start) && !IsFar(before, start))
         {
             (Strays, _held) = (Strays + 1, null);

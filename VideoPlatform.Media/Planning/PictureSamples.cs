@@ -15,21 +15,29 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
     private const int Points = 20;
 
     /// <summary>Number of packets to read at each point. A decoder can hold back the first picture.</summary>
-    private const int Packets = 2;
+    public const int Packets = 2;
 
     /// <summary>Number of packets to read from the beginning if seeking finds no key frame.</summary>
     private const int FirstPackets = 100;
 
     private const double MinPart = 0.1;
 
+    /// <summary>Whether the decoder reported an error at any point.</summary>
+    public bool HasErrors { get; private init; }
+
+    /// <summary>Returns the times of the points, in seconds. Reading starts at the key frame before each.</summary>
+    public static IEnumerable<double> Starts(IMediaAnalysis probe)
+    {
+        var points = probe.DurationSeconds > 0 ? Points : 1;
+        return Enumerable.Range(0, points).Select(i => probe.StartSeconds + (i * probe.DurationSeconds / points));
+    }
+
     /// <exception cref="MediaUnusableException">No picture can be decoded.</exception>
     public static async Task<PictureSamples> ReadAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct)
     {
-        var points = probe.DurationSeconds > 0 ? Points : 1;
-        var starts = Enumerable.Range(0, points).Select(i => probe.StartSeconds + (i * probe.DurationSeconds / points));
         List<(PictureSize Size, bool IsInterlaced)> frames = [];
         var isReordered = false;
-        await ReadIntervalsAsync(string.Join(',', starts.Select(start => $"{start:0.###}%+#{Packets}")));
+        var messages = await ReadIntervalsAsync(string.Join(',', Starts(probe).Select(start => $"{start:0.###}%+#{Packets}")));
         if (frames.Count == 0)
         {
             await ReadIntervalsAsync($"%+#{FirstPackets}");
@@ -46,9 +54,12 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
             frames.Exists(frame => frame.IsInterlaced),
             frames.Exists(frame => !frame.IsInterlaced),
             isReordered
-        );
+        )
+        {
+            HasErrors = messages.Length > 0,
+        };
 
-        Task ReadIntervalsAsync(string intervals) =>
+        Task<string> ReadIntervalsAsync(string intervals) =>
             prober.ReadAsync(
                 path,
                 probe.Demuxer,

@@ -43,7 +43,14 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
         );
 
     /// <summary>Runs ffprobe and passes on the fields of each line that it prints.</summary>
-    public Task ReadAsync(string path, string demuxer, IEnumerable<string> arguments, Action<string[]> onLine, CancellationToken ct) =>
+    /// <returns>The end of its error messages.</returns>
+    public Task<string> ReadAsync(
+        string path,
+        string demuxer,
+        IEnumerable<string> arguments,
+        Action<string[]> onLine,
+        CancellationToken ct
+    ) =>
         ffmpeg.RunAsync(
             FfmpegCommand.Of(
                 settings,

@@ -12,6 +12,8 @@ internal sealed record TimeBase(long Numerator, long Denominator)
         return new TimeBase(long.Parse(parts[0]), long.Parse(parts[1]));
     }
 
+    public double ToSeconds(long timestamp) => (double)timestamp * Numerator / Denominator;
+
     /// <summary>
     /// Converts a timestamp to ticks of 1/90000 s. Rounds to the nearest tick, halves away from zero, like ffmpeg's settb.
     /// </summary>

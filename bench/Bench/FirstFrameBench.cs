@@ -47,6 +47,7 @@ internal static class FirstFrameBench
         {
             source = await Sources.VideoAsync(session, Size, minutes * 60, noise: 6, ct, Bitrate);
             var (video, seconds, _) = await PlayAsync(session, platform, source, ct);
+            await PrintTasksAsync(video, seconds);
             Session.Print($"  the first frame of {minutes} minutes          {seconds:0.00}");
             var job = (await jobs.ListAsync(null, video, null, null, 1, ct)).Single();
             await jobs.MoveAsync(job.Id, JobTrigger.Cancelled, ct);
@@ -59,10 +60,15 @@ internal static class FirstFrameBench
         {
             var (video, seconds, accepted) = await PlayAsync(session, platform, source, ct);
             var whole = Stopwatch.GetElapsedTime(accepted, await StatusClient.ReadyAsync(platform.Gateway, video, ct)).TotalSeconds;
+            await PrintTasksAsync(video, seconds);
+            return (seconds, await RawAsync(session, await TranscodeBench.PlanAsync(platform, video, ct), source, ct), whole);
+        }
+
+        async Task PrintTasksAsync(Guid video, double seconds)
+        {
             var timeline = await Timeline.ReadAsync(await platform.ConnectionStringAsync("videodb", ct), video, ct);
             var tasks = timeline.Runs.Take(3).Select(run => $"{run.Kind} {run.Start:0.00} to {run.End:0.00}");
             Session.Print($"{string.Join(", ", tasks)}, first frame {seconds:0.00}");
-            return (seconds, await RawAsync(session, await TranscodeBench.PlanAsync(platform, video, ct), source, ct), whole);
         }
     }
 

@@ -56,7 +56,7 @@ public sealed record Timeline(DateTime JobMade, IReadOnlyList<TaskSpan> Runs)
         await using var command = source.CreateCommand(
             """
             select t.kind, r.worker_id, extract(epoch from r.started_at - j.created_at)::float8,
-                extract(epoch from r.ended_at - j.created_at)::float8, j.created_at
+                extract(epoch from coalesce(r.ended_at, now()) - j.created_at)::float8, j.created_at
             from task_runs r join tasks t on t.id = r.task_id join jobs j on j.id = t.job_id where t.video_id = $1 order by r.started_at
             """
         );

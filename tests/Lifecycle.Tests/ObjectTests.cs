@@ -37,12 +37,13 @@ public sealed class ObjectTests(SharedStore shared) : IClassFixture<SharedStore>
         Assert.True(await Objects.DownloadAsync(key, copy.Path, Ct));
         Assert.Equal(await file.HashAsync(Ct), await copy.HashAsync(Ct));
 
-        using TemporaryFile parallel = new(3); // is overwritten
-        await Objects.DownloadAsync(key, parallel.Path, metadata.ContentLength, Ct);
-        Assert.Equal(await file.HashAsync(Ct), await parallel.HashAsync(Ct));
-        await Assert.ThrowsAsync<HttpIOException>(() => Objects.DownloadAsync(key, parallel.Path, metadata.ContentLength + 1, Ct));
-        await Objects.DownloadAsync(key, parallel.Path, 0, Ct);
-        Assert.Equal(0, new FileInfo(parallel.Path).Length);
+        using TemporaryFile ranges = new(3); // is overwritten
+        var bytes = metadata.ContentLength;
+        Assert.True(await Objects.DownloadAsync(key, ranges.Path, 1000, bytes, Ct));
+        Assert.True(await Objects.DownloadAsync(key, ranges.Path, 0, 1000, Ct));
+        Assert.Equal(await file.HashAsync(Ct), await ranges.HashAsync(Ct));
+        await Assert.ThrowsAsync<HttpIOException>(() => Objects.DownloadAsync(key, ranges.Path, bytes - 1, bytes + 1, Ct));
+        Assert.False(await Objects.DownloadAsync($"{key}-other", ranges.Path, 0, 1, Ct));
     }
 
     [Fact]

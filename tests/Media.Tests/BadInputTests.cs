@@ -14,7 +14,7 @@ public sealed class BadInputTests
     {
         var scratch = Sources.NewFolder("bad");
         var failure = await Assert.ThrowsAsync<MediaUnusableException>(() =>
-            new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(path, scratch, Pipeline.Quick, null, CancellationToken.None)
+            new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(new(path), scratch, Pipeline.Quick, null, CancellationToken.None)
         );
         Assert.Empty(Directory.EnumerateFileSystemEntries(scratch));
         Assert.True(failure.Failure.IsPermanent);
@@ -82,10 +82,12 @@ public sealed class BadInputTests
         var planner = new MediaPlanner(Pipeline.Ffmpeg);
         Assert.Equal(
             50,
-            (await planner.PlanAsync(path, scratch, Pipeline.Quick with { MaxFrames = 50 }, null, CancellationToken.None)).Video!.Frames
+            (await planner.PlanAsync(new(path), scratch, Pipeline.Quick with { MaxFrames = 50 }, null, CancellationToken.None))
+                .Video!
+                .Frames
         );
         var failure = await Assert.ThrowsAsync<MediaUnusableException>(() =>
-            planner.PlanAsync(path, scratch, Pipeline.Quick with { MaxFrames = 49 }, null, CancellationToken.None)
+            planner.PlanAsync(new(path), scratch, Pipeline.Quick with { MaxFrames = 49 }, null, CancellationToken.None)
         );
         Assert.Equal("The video has too many frames. The maximum is 49.", failure.Message);
         Assert.Empty(Directory.EnumerateFileSystemEntries(scratch));
@@ -168,8 +170,8 @@ public sealed class BadInputTests
         var scratch = Sources.NewFolder("bad");
         await Assert.ThrowsAsync<MediaUnusableException>(async () =>
         {
-            var plan = await new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(path, scratch, Pipeline.Quick, null, CancellationToken.None);
-            await new ChunkEncoder(Pipeline.Ffmpeg).EncodeAsync(plan, 0, path, scratch, null, CancellationToken.None);
+            var plan = await new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(new(path), scratch, Pipeline.Quick, null, CancellationToken.None);
+            await new ChunkEncoder(Pipeline.Ffmpeg).EncodeAsync(plan, 0, new(path), scratch, null, CancellationToken.None);
         });
     }
 }

@@ -56,7 +56,7 @@ public sealed class EarlyPlaybackTests
         var source = await ClipAsync();
         var plan = await PlanAsync(source, _settings);
         var older = plan with { Chunks = [.. plan.Chunks.Select(chunk => chunk with { Renditions = null })] };
-        var result = await new ChunkEncoder(Pipeline.Ffmpeg).EncodeAsync(older, 0, source, Sources.NewFolder("older"), null, Ct);
+        var result = await new ChunkEncoder(Pipeline.Ffmpeg).EncodeAsync(older, 0, new(source), Sources.NewFolder("older"), null, Ct);
         Assert.Equal(["180p", "120p"], NamesOf(result));
         Assert.Equal(["180p"], NamesOf(plan.Planned(result)));
         Assert.Equal(["120p"], NamesOf(plan.Planned(result with { Index = 2 })));
@@ -75,7 +75,7 @@ public sealed class EarlyPlaybackTests
         List<MediaFile> taken = [];
         var result = await new AudioEncoder(Pipeline.Ffmpeg).EncodeAsync(
             plan,
-            source,
+            new(source),
             Sources.NewFolder("sound"),
             done,
             (first, parts, _) =>
@@ -172,7 +172,7 @@ public sealed class EarlyPlaybackTests
         Sources.ClipAsync("opening", "mp4", Sources.Picture("25", 20, size: "320x180"), Sources.Sine(20), Encode);
 
     private static Task<MediaPlan> PlanAsync(string source, MediaSettings settings) =>
-        new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(source, Sources.NewFolder("plan"), settings, null, Ct);
+        new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(new(source), Sources.NewFolder("plan"), settings, null, Ct);
 
     /// <summary>Remembers the last reported progress. <see cref="Progress{T}"/> would report it later, on another thread.</summary>
     private sealed class Done : IProgress<double>

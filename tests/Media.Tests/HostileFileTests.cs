@@ -125,7 +125,7 @@ public sealed class HostileFileTests
             try
             {
                 await new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(
-                    path,
+                    new(path),
                     Sources.NewFolder("changed"),
                     Pipeline.Quick,
                     null,

@@ -61,7 +61,7 @@ internal static class Pipeline
         var ct = CancellationToken.None;
         var planScratch = Scratch(root, "plan");
         var plan = Through(
-            await new MediaPlanner(Ffmpeg).PlanAsync(source, planScratch, settings, null, ct),
+            await new MediaPlanner(Ffmpeg).PlanAsync(new(source), planScratch, settings, null, ct),
             MediaEngineJson.Default.MediaPlan
         );
         var read = plan.Normalized?.PathIn(planScratch) ?? source;
@@ -78,7 +78,7 @@ internal static class Pipeline
         {
             var scratch = Scratch(root, $"chunk-{chunk.Index}");
             var result = Through(
-                await new ChunkEncoder(Ffmpeg).EncodeAsync(plan, chunk.Index, read, scratch, null, ct),
+                await new ChunkEncoder(Ffmpeg).EncodeAsync(plan, chunk.Index, new(read), scratch, null, ct),
                 MediaEngineJson.Default.ChunkResult
             );
             Register(files, result.Files, scratch);
@@ -90,7 +90,7 @@ internal static class Pipeline
         {
             var scratch = Scratch(root, "audio");
             audio = Through(
-                await new AudioEncoder(Ffmpeg).EncodeAsync(plan, read, scratch, null, offer: null, ct),
+                await new AudioEncoder(Ffmpeg).EncodeAsync(plan, new(read), scratch, null, offer: null, ct),
                 MediaEngineJson.Default.AudioResult
             );
             Register(files, audio.Files, scratch);

@@ -22,7 +22,7 @@ public sealed class ProbeTests
         Assert.ThrowsAny<Exception>(() => FFProbe.FromJson(all));
 
         var plan = await new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(
-            path,
+            new(path),
             Sources.NewFolder("tags"),
             Pipeline.Quick,
             null,

@@ -148,7 +148,7 @@ public sealed class StreamCopyTests
     }
 
     private static Task<MediaPlan> PlanAsync(string source, string folder) =>
-        new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(source, folder, _settings, null, Ct);
+        new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(new(source), folder, _settings, null, Ct);
 
     /// <summary>Encodes the tracks and cuts them into chunks, as the worker does for the chunk store.</summary>
     private static async Task<(MediaPlan Plan, string Whole, IReadOnlyList<string> Chunks)> CutAsync(string source)

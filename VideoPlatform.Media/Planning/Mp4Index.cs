@@ -1,0 +1,116 @@
+using FFMpegCore;
+using VideoPlatform.Media.Boxes;
+
+namespace VideoPlatform.Media.Planning;
+
+/// <summary>The index of an MP4 or QuickTime file. It says which bytes a task needs, so that the others can be fetched later.</summary>
+/// <param name="Tracks">Picture and sound, by ffmpeg's stream index.</param>
+/// <param name="MediaEnd">The position after the media data.</param>
+internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, long MediaEnd)
+{
+    /// <summary>Ten hours at 60 pictures a second, with sound. Each sample takes 32 bytes of memory.</summary>
+    private const int MaxSamples = 4_000_000;
+
+    private const int MaxBytes = 64 << 20;
+    private const int MaxTopLevelBoxes = 16;
+
+    /// <summary>Samples that ffmpeg can read beyond those it needs: up to 16 for reordering, and up to 40 to find the frame rate.</summary>
+    private const int ReadAhead = 96;
+
+    /// <summary>The demuxer seeks by decode times, so this near to a key frame it can choose the neighbour.</summary>
+    private const double SeekToleranceSeconds = 0.2;
+
+    /// <summary>Fetches everything but the media data, and as much of that as a probe reads.</summary>
+    /// <returns><see langword="null"/> for other containers, and for fragmented, unusual or malformed files.</returns>
+    public static async Task<Mp4Index?> FetchAsync(SourceFile source, CancellationToken ct)
+    {
+        // Without a buffer, which would keep the zeros of what is fetched later.
+        await using FileStream file = new(source.Path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, bufferSize: 0);
+        await source.FetchAsync([(0, BoxHeader.MaxLength)], ct);
+        var (boxes, mediaEnd, movie) = (0, 0L, (byte[]?)null);
+        await foreach (var (offset, box) in BoxHeader.ReadAsync(file, ct))
+        {
+            if (box.Length > source.Bytes - offset || (offset == 0 && box.Type != "ftyp") || ++boxes > MaxTopLevelBoxes)
+            {
+                return null;
+            }
+            var end = offset + box.Length;
+            var isMedia = box.Type == "mdat" && mediaEnd == 0;
+            mediaEnd = isMedia ? end : mediaEnd;
+            await source.FetchAsync([isMedia ? (end, source.Bytes) : (offset, end + BoxHeader.MaxLength)], ct);
+            if (box is { Type: "moov", Length: <= MaxBytes } && movie is null)
+            {
+                movie = new byte[box.Length - box.HeaderLength];
+                file.Position = offset + box.HeaderLength;
+                await file.ReadExactlyAsync(movie, ct);
+            }
+        }
+
+        if (ReadTracks(movie) is not { Count: > 0 } tracks || tracks.Values.Any(track => track.EndOf(track.Count) > mediaEnd))
+        {
+            return null;
+        }
+        Mp4Index index = new(tracks, mediaEnd);
+        await source.FetchAsync([(0, index.ProbedBytes)], ct);
+        return index;
+    }
+
+    private long ProbedBytes => Tracks.Values.Max(track => track.EndOf(ReadAhead));
+
+    /// <summary>Returns the bytes of the pictures that ffmpeg reads after a seek to each of these times, in seconds.</summary>
+    public IEnumerable<(long Start, long End)> RangesAt(IMediaAnalysis probe, IEnumerable<double> starts, int pictures)
+    {
+        var stream = probe.Video!.Index;
+        var (video, timeBase) = (Tracks[stream], TimeBase.Of(probe.Raw.Streams[stream]));
+        var times = Array.ConvertAll(video.SyncSamples, sample => timeBase.ToSeconds(video.Times[sample]));
+        return starts
+            .SelectMany(start => (int[])[KeyAt(start - SeekToleranceSeconds), KeyAt(start), KeyAt(start + SeekToleranceSeconds)])
+            .Select(key => (video.Offsets[key], video.EndOf(key + pictures)));
+
+        int KeyAt(double seconds) => video.SyncSamples[Math.Max(0, Array.FindLastIndex(times, time => time <= seconds))];
+    }
+
+    /// <summary>Finds how much of the file each segment of a plan needs.</summary>
+    public SourceLayout LayoutOf(MediaPlan plan, SourceIndex index)
+    {
+        var ends = new long[plan.Video!.Segments.Count];
+        foreach (var (stream, track) in Tracks)
+        {
+            var timeBase = index.Streams[stream].Base;
+            for (int segment = 0, sample = 0; segment < ends.Length; segment++)
+            {
+                var end = VideoPlan.SecondsOf(plan.OriginTicks + plan.Video.EndOf(segment));
+                while (sample < track.Count && timeBase.ToSeconds(track.Times[sample]) < end)
+                {
+                    sample++;
+                }
+                ends[segment] = Math.Max(ends[segment], track.EndOf(sample + ReadAhead));
+            }
+        }
+        return new(ends, MediaEnd);
+    }
+
+    /// <returns>No tracks if any of them cannot be read.</returns>
+    internal static Dictionary<int, SampleTable> ReadTracks(ReadOnlyMemory<byte> movie)
+    {
+        try
+        {
+            Dictionary<int, SampleTable> tracks = [];
+            var left = MaxSamples;
+            foreach (var (stream, track) in Box.Enumerate(movie).Where(box => box.Type == "trak").Index())
+            {
+                var handler = Box.Find(track.Body, "mdia/hdlr").Body.Span;
+                if (handler.Length >= 12 && (handler[8..].StartsWith("vide"u8) || handler[8..].StartsWith("soun"u8)))
+                {
+                    tracks[stream] = new(track.Body, movie, left);
+                    left -= tracks[stream].Count;
+                }
+            }
+            return Box.TryFind(movie, "mvex") is null ? tracks : [];
+        }
+        catch (InvalidDataException)
+        {
+            return []; // the demuxer decides whether the file is readable
+        }
+    }
+}
