@@ -4,7 +4,7 @@ namespace VideoPlatform.Media.Boxes;
 
 /// <summary>
 /// The place and time of every sample of a track in an MP4 without fragments (ISO/IEC 14496-12, 8.6 and 8.7), in decode order. Times are in
-/// the track's timescale. Only plain tracks are read: one sample description, samples stored in order, and one edit after an optional delay.
+/// the track's timescale. Only plain tracks are read: one sample description, samples stored in order, one edit after an optional delay.
 /// </summary>
 internal sealed class SampleTable
 {

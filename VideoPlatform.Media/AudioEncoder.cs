@@ -16,7 +16,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
     /// <summary>The opening is encoded twice, so it is at most this part of the sound.</summary>
     private const double MaxOpeningPart = 0.08;
 
-    /// <summary>The encoder looks two frames ahead. With this much more sound, the opening has the same bytes as in the whole track.</summary>
+    /// <summary>The encoder looks two frames ahead. With this much more sound, the opening has its final bytes.</summary>
     private const double OpeningMarginSeconds = 0.5;
 
     /// <param name="source">The source, or the normalized file if the plan has one.</param>

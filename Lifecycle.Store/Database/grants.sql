@@ -38,3 +38,4 @@ grant select (id, owner_id, public_key) on signing_keys to streaming_api;
 
 -- The triggers that keep totals run with the owner's rights. No service may call their functions, or attach them to a table of its own.
 revoke execute on all functions in schema public from public;
+grant execute on function hold_playlists to streaming_api;

@@ -11,13 +11,16 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
     private const string StreamSql = """
         select s.status, s.playback_at is not null, s.entitlement, s.video_id, l.state,
             l.swept_at is not null or coalesce(v.state = 'DELETED', false), v.state,
-            'private' in (coalesce(s.metadata ->> 'visibility', ''), coalesce(v.visibility, '')), s.owner_id
+            'private' in (coalesce(s.metadata ->> 'visibility', ''), coalesce(v.visibility, '')), s.owner_id,
+            case when l.held_until > now() then l.held_until end
         from streams s left join live_sessions l on l.stream_id = s.id left join videos v on v.id = s.video_id where s.id = $1
         """;
 
     private const string SegmentsSql = """
         select sequence, track, generation, object_key, bytes, sha256, duration, program_date_time from live_segments
-        where stream_id = $1 and sequence > $2 order by sequence, track
+        where stream_id = $1 and sequence > $2
+            and sequence <= all (select held_sequence from live_sessions where stream_id = $1 and held_until > now())
+        order by sequence, track
         """;
 
     private const string TracksSql = """
@@ -50,6 +53,10 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
             row => new LiveStart(new(row.GetInt64(0) - 1, row.GetInt32(1) - 1), row.GetInt32(2)),
             ct
         ) ?? LiveStart.Beginning;
+
+    /// <summary>Tries to keep what all readers see of a running stream unchanged until the current second has ended.</summary>
+    public Task HoldAsync(string streamId, CancellationToken ct) =>
+        database.Source.ExecuteAsync("select hold_playlists($1)", [streamId], ct);
 
     /// <summary>Reads the stream and everything added after <paramref name="after"/>, in one round trip.</summary>
     /// <returns>The changes, or <see langword="null"/> if there is no such stream.</returns>
@@ -115,6 +122,7 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
     {
         var status = StreamLifecycle.Table.Parse(row.GetString(0));
         var session = row.GetNullable<string>(4);
+        var heldUntil = row.GetNullable<DateTimeOffset?>(9);
         return new(
             status,
             row.GetBoolean(1),
@@ -122,10 +130,11 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
             row.GetGuid(3),
             HasEnded: session is null
                 ? StreamLifecycle.IsOver(status)
-                : !LiveSessionLifecycle.HoldsSlots(LiveSessionLifecycle.Table.Parse(session)),
+                : heldUntil is null && !LiveSessionLifecycle.HoldsSlots(LiveSessionLifecycle.Table.Parse(session)),
             IsSwept: row.GetBoolean(5),
             IsRecorded: row.GetNullable<string>(6) is { } video && VideoLifecycle.Table.Parse(video) == VideoState.Ready,
-            Private: row.GetBoolean(7) ? new(row.GetNullable<Guid?>(8), streamId) : null
+            Private: row.GetBoolean(7) ? new(row.GetNullable<Guid?>(8), streamId) : null,
+            heldUntil
         );
     }
 

@@ -26,6 +26,7 @@ public sealed record LiveStart(LivePosition After, int EarlierGenerations)
 /// <param name="IsSwept">Whether its segments were removed, or will be because the recording was deleted.</param>
 /// <param name="IsRecorded">Whether the recording is a READY video.</param>
 /// <param name="Private">Set if viewers need a playback token instead of an entitlement.</param>
+/// <param name="HeldUntil">If set, no reader sees a later segment, or the end, before this time.</param>
 public sealed record LiveStreamRow(
     StreamStatus Status,
     bool IsOpen,
@@ -34,7 +35,8 @@ public sealed record LiveStreamRow(
     bool HasEnded,
     bool IsSwept,
     bool IsRecorded,
-    PrivateMedia? Private
+    PrivateMedia? Private,
+    DateTimeOffset? HeldUntil
 );
 
 /// <param name="Bandwidth">The encoder's maximum bit rate, in bit/s.</param>

@@ -167,7 +167,7 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
         return await CopyToAsync(key, target, ct);
     }
 
-    /// <summary>Copies the bytes from <paramref name="start"/> up to <paramref name="end"/> to the same place in an existing file.</summary>
+    /// <summary>Copies bytes from <paramref name="start"/> up to <paramref name="end"/> to the same place in an existing file.</summary>
     /// <exception cref="HttpIOException">The object ended too early.</exception>
     /// <exception cref="TimeoutException">The store sent nothing for <see cref="ReadTimeout"/>.</exception>
     /// <returns>False if the object does not exist.</returns>

@@ -4,7 +4,7 @@ namespace Streaming.Api.Delivery;
 
 /// <summary>How long an answer may be cached.</summary>
 /// <param name="Clients">The value of <c>Cache-Control</c>.</param>
-/// <param name="GatewaySeconds">After this time the gateway asks again.</param>
+/// <param name="GatewaySeconds">After this time the gateway asks again. With a leading <c>@</c>, it is a Unix time.</param>
 public sealed record Caching(StringValues Clients, StringValues GatewaySeconds)
 {
     /// <summary>

@@ -9,10 +9,11 @@ internal sealed class LiveEndpoints(
     LiveCatalogue catalogue,
     PlaybackAccess access,
     ObjectAnswer objects,
-    LivePlaybackMetrics metrics
+    LivePlaybackMetrics metrics,
+    TimeProvider time
 )
 {
-    /// <summary>The gateway caches no playlist, and clients must revalidate theirs.</summary>
+    /// <summary>The gateway caches a playlist only while it is held, and clients must revalidate theirs.</summary>
     private static readonly Caching _playlist = new("no-cache", "0");
     private static readonly Caching _privatePlaylist = new("private, no-cache", "0");
     private static readonly Caching _privateSegment = new("private, max-age=31536000, immutable", "0");
@@ -110,7 +111,13 @@ internal sealed class LiveEndpoints(
     private async ValueTask<(LiveView View, PlaybackGrant? Grant)?> PollAsync(HttpContext context)
     {
         metrics.Polled();
-        return await PermittedAsync(context, await streams.Open(context.RouteValue("id")).ReadAsync().WaitAsync(context.RequestAborted));
+        var stream = streams.Open(context.RouteValue("id"));
+        if (context.Request.Headers.ContainsKey(CachePadding.KeyHeader)) // only a gateway gains from a hold
+        {
+            stream.PollRate.Count();
+        }
+
+        return await PermittedAsync(context, await stream.ReadAsync().WaitAsync(context.RequestAborted));
     }
 
     /// <summary>
@@ -141,6 +148,15 @@ internal sealed class LiveEndpoints(
         return null;
     }
 
-    private static Task SendAsync(HttpContext context, LiveView view, ServedText text, PlaybackGrant? grant) =>
-        TextAnswer.SendAsync(context, text, (view.Stream.Entitlement is null ? _playlist : _privatePlaylist).For(grant));
+    private Task SendAsync(HttpContext context, LiveView view, ServedText text, PlaybackGrant? grant) =>
+        TextAnswer.SendAsync(context, text, (view.Stream.Entitlement is null ? CachingOf(view) : _privatePlaylist).For(grant));
+
+    /// <summary>nginx uses an answer up to the end of the named second, so that is the last whole second of the hold.</summary>
+    private Caching CachingOf(LiveView view) =>
+        view.Stream.HeldUntil?.ToUnixTimeSeconds() is { } end && end > time.GetUtcNow().ToUnixTimeSeconds()
+            ? _playlist with
+            {
+                GatewaySeconds = $"@{end - 1}",
+            }
+            : _playlist;
 }

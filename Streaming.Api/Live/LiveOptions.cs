@@ -2,7 +2,7 @@ using System.ComponentModel.DataAnnotations;
 
 namespace Streaming.Api.Live;
 
-/// <summary>The settings under <c>Streaming:Live</c>: limits for the live streams in a replica's memory. Others are read again.</summary>
+/// <summary>The settings under <c>Streaming:Live</c>: which live streams a replica keeps in memory, and gateways cache.</summary>
 public sealed class LiveOptions
 {
     public const string Section = StreamingOptions.Section + ":Live";
@@ -18,4 +18,8 @@ public sealed class LiveOptions
     /// <summary>Seconds without a request after which a stream is dropped.</summary>
     [Range(1, 3600)]
     public int IdleSeconds { get; set; } = 60;
+
+    /// <summary>Polls of a public stream that reach this replica in a second, from which gateways may cache its playlists.</summary>
+    [Range(1, 1_000_000)]
+    public int PopularPollsPerSecond { get; set; } = 100;
 }

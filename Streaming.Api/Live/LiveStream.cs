@@ -9,6 +9,7 @@ internal sealed record LiveReading(
     [FromKeyedServices(StoreRetries.Read)] ResiliencePipeline Retries,
     IOptions<StreamOptions> Streams,
     IOptions<StreamingOptions> Streaming,
+    IOptions<LiveOptions> Live,
     LivePlaybackMetrics Metrics,
     TimeProvider Time,
     ILogger<LiveStream> Logger
@@ -45,6 +46,8 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
     public LiveView? Known => _view;
 
     public long LastUsed { get; set; }
+
+    public PollRate PollRate { get; } = new(reading.Live.Value.PopularPollsPerSecond, reading.Time);
 
     /// <summary>Reads the stream's current state.</summary>
     public Task<Answer<LiveView>> ReadAsync() => _reads.RunAsync(LoadAsync, NotRead);
@@ -91,6 +94,15 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
                 window,
                 await TryAsync(within => reading.Catalogue.StartAsync(id, window * StreamOptions.KeptWindows, within), ct)
             );
+        if (
+            PollRate.IsHigh
+            && last is { NotReady: null, Stream: { HasEnded: false, Entitlement: null, Private: null } stream }
+            && (stream.HeldUntil is null || stream.HeldUntil <= reading.Time.GetUtcNow())
+        )
+        {
+            await reading.Retries.ExecuteAsync(async within => await reading.Catalogue.HoldAsync(id, within), ct);
+        }
+
         var changes = await TryAsync(within => reading.Catalogue.ReadAsync(id, timeline.Position, within), ct);
         if (changes is { Segments: [], Tracks: [] } && changes.Stream == last?.Stream)
         {

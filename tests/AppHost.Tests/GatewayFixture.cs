@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using Aspire.Hosting;
-using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -12,17 +10,6 @@ namespace AppHost.Tests;
 /// <summary>Runs the platform's gateway configuration in a real nginx, in front of two replicas of the test's own.</summary>
 public sealed class GatewayFixture : IAsyncLifetime
 {
-    /// <summary>The gateway's variables with the addresses of its services.</summary>
-    internal static readonly string[] Upstreams =
-    [
-        "UPLOAD_API",
-        "PROCESSING_WORKER",
-        "STREAMING_API",
-        "LIVE_API",
-        "STORAGE_METADATA",
-        "WEB",
-    ];
-
     private readonly WebApplication[] _replicas = [Create(), Create()];
     private Dictionary<int, string> _ports = [];
     private AppHostRun? _run;
@@ -49,24 +36,6 @@ public sealed class GatewayFixture : IAsyncLifetime
             .Single()
             .EnumerateFiles("*", SearchOption.AllDirectories);
 
-    /// <summary>Creates a run that has only the gateway. It is not started.</summary>
-    /// <param name="serversOf">Returns the body of an upstream, given its index in <see cref="Upstreams"/>.</param>
-    /// <param name="settings">Of the AppHost.</param>
-    public static Task<AppHostRun> CreateAloneAsync(Func<int, string> serversOf, params IEnumerable<string> settings) =>
-        AppHostRun.CreateAsync(
-            settings,
-            builder =>
-            {
-                builder.KeepOnly("gateway");
-                var gateway = builder.CreateResourceBuilder((IResourceWithEnvironment)builder.Resources.Single());
-                foreach (var (i, upstream) in Upstreams.Index())
-                {
-                    gateway.WithEnvironment(upstream, serversOf(i));
-                }
-            },
-            Ct
-        );
-
     public async ValueTask InitializeAsync()
     {
         List<Uri[]> addresses = [];
@@ -88,9 +57,11 @@ public sealed class GatewayFixture : IAsyncLifetime
 
         Replica = addresses[0][0];
         _ports = addresses
-            .SelectMany(replica => replica.Select((address, i) => (address.Port, Name: Upstreams[i])))
+            .SelectMany(replica => replica.Select((address, i) => (address.Port, Name: LoneGateway.Upstreams[i])))
             .ToDictionary(each => each.Port, each => each.Name);
-        _run = await CreateAloneAsync(i => string.Join(' ', addresses.Select(replica => $"server {replica[i].Authority} max_fails=0;")));
+        _run = await LoneGateway.CreateAsync(i =>
+            string.Join(' ', addresses.Select(replica => $"server {replica[i].Authority} max_fails=0;"))
+        );
         await _run.StartAsync(Ct);
         Http = _run.Application.CreateHttpClient("gateway", "http");
         Uploader = _run.Application.CreateHttpClient("gateway", "uploader");
@@ -113,5 +84,5 @@ public sealed class GatewayFixture : IAsyncLifetime
 
     /// <summary>Creates a replica of all services, with a port for each.</summary>
     private static WebApplication Create() =>
-        LocalServer.Create(builder => builder.WebHost.UseUrls([.. Upstreams.Select(_ => "http://127.0.0.1:0")]));
+        LocalServer.Create(builder => builder.WebHost.UseUrls([.. LoneGateway.Upstreams.Select(_ => "http://127.0.0.1:0")]));
 }

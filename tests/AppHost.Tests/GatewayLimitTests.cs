@@ -58,7 +58,7 @@ public sealed class GatewayLimitTests
     private static async Task<AppHostRun> StartWithoutServicesAsync(params string[] arguments)
     {
         // Nothing listens there, so nginx answers 503.
-        var run = await GatewayFixture.CreateAloneAsync(_ => "server 127.0.0.1:1;", arguments);
+        var run = await LoneGateway.CreateAsync(_ => "server 127.0.0.1:1;", arguments);
         await run.Application.StartAsync(Ct);
         return run;
     }

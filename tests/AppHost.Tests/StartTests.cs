@@ -30,7 +30,7 @@ public sealed class StartTests
     [Fact]
     public async Task A_server_that_cannot_start_is_described_with_its_own_words_and_has_a_reserved_port()
     {
-        await using var run = await GatewayFixture.CreateAloneAsync(_ => "nonsense;");
+        await using var run = await LoneGateway.CreateAsync(_ => "nonsense;");
         await run.Application.StartAsync(Ct);
 
         await Poll.UntilAsync(
