@@ -22,9 +22,9 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         var chunk = plan.Chunks[chunkIndex];
         plan = plan.For(chunk);
         var path = source.Path;
-        if (plan.Layout is { } layout && !source.IsComplete)
+        await source.FetchAsync(plan.Layout?.RangesOf(chunk.FirstSegment + chunk.SegmentCount) ?? [(0, source.Bytes)], ct);
+        if (!source.IsComplete)
         {
-            await source.FetchAsync(layout.RangesOf(chunk.FirstSegment + chunk.SegmentCount), ct);
             try
             {
                 // Bytes that were not fetched look like damage, so only a flawless result counts.

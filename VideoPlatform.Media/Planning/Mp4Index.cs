@@ -14,6 +14,9 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
     private const int MaxBytes = 64 << 20;
     private const int MaxTopLevelBoxes = 16;
 
+    /// <summary>Each track looks through the boxes of the <c>moov</c>, so the work grows with the square of their number.</summary>
+    private const int MaxMovieBoxes = 128;
+
     /// <summary>Samples that ffmpeg can read beyond those it needs: up to 16 for reordering, and up to 40 to find the frame rate.</summary>
     private const int ReadAhead = 96;
 
@@ -95,6 +98,11 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
     {
         try
         {
+            if (Box.Enumerate(movie).Skip(MaxMovieBoxes).Any() || Box.TryFind(movie, "mvex") is not null)
+            {
+                return [];
+            }
+
             Dictionary<int, SampleTable> tracks = [];
             var left = MaxSamples;
             foreach (var (stream, track) in Box.Enumerate(movie).Where(box => box.Type == "trak").Index())
@@ -106,7 +114,7 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
                     left -= tracks[stream].Count;
                 }
             }
-            return Box.TryFind(movie, "mvex") is null ? tracks : [];
+            return tracks;
         }
         catch (InvalidDataException)
         {

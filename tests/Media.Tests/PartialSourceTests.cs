@@ -118,6 +118,9 @@ public sealed class PartialSourceTests
             }
         }
         Assert.Equal([0, 1, 2], counts.Order());
+
+        byte[] crowded = [.. Enumerable.Repeat("\0\0\0\bfree"u8.ToArray(), 1000).SelectMany(box => box), .. movie.Span];
+        Assert.Empty(Mp4Index.ReadTracks(crowded));
     }
 
     [Fact]
