@@ -15,6 +15,7 @@ public sealed partial class ClockSteps(LifecycleDatabase database, ILogger<Clock
         ("tasks", "run_after"),
         ("live_sessions", "lease_until"),
         ("live_sessions", "run_after"),
+        ("live_sessions", "held_until"),
         ("streams", "workflow_due"),
         ("webhook_deliveries", "lease_until"),
         ("webhook_deliveries", "due"),

@@ -151,12 +151,10 @@ internal sealed class LiveEndpoints(
     private Task SendAsync(HttpContext context, LiveView view, ServedText text, PlaybackGrant? grant) =>
         TextAnswer.SendAsync(context, text, (view.Stream.Entitlement is null ? CachingOf(view) : _privatePlaylist).For(grant));
 
-    /// <summary>nginx uses an answer up to the end of the named second, so that is the last whole second of the hold.</summary>
-    private Caching CachingOf(LiveView view) =>
-        view.Stream.HeldUntil?.ToUnixTimeSeconds() is { } end && end > time.GetUtcNow().ToUnixTimeSeconds()
-            ? _playlist with
-            {
-                GatewaySeconds = $"@{end - 1}",
-            }
-            : _playlist;
+    /// <summary>Lets the gateway use the answer up to the end of the current second, if the hold lasts that long.</summary>
+    private Caching CachingOf(LiveView view)
+    {
+        var second = time.GetUtcNow().ToUnixTimeSeconds();
+        return view.Stream.HeldUntil?.ToUnixTimeSeconds() > second ? _playlist with { GatewaySeconds = $"@{second}" } : _playlist;
+    }
 }

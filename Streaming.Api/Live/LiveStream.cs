@@ -1,3 +1,4 @@
+using Npgsql;
 using Polly;
 using Streaming.Api.Delivery;
 
@@ -100,7 +101,7 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
             && (stream.HeldUntil is null || stream.HeldUntil <= reading.Time.GetUtcNow())
         )
         {
-            await reading.Retries.ExecuteAsync(async within => await reading.Catalogue.HoldAsync(id, within), ct);
+            await TryHoldAsync(ct);
         }
 
         var changes = await TryAsync(within => reading.Catalogue.ReadAsync(id, timeline.Position, within), ct);
@@ -113,6 +114,19 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
         _view = view;
         changed(this);
         return view;
+    }
+
+    /// <summary>A database that refuses writes can still answer the read. If it cannot, the read reports that.</summary>
+    private async Task TryHoldAsync(CancellationToken ct)
+    {
+        try
+        {
+            await reading.Catalogue.HoldAsync(id, ct);
+        }
+        catch (NpgsqlException exception)
+        {
+            Log.NotHeld(reading.Logger, id, exception.Message);
+        }
     }
 
     private LiveView Apply(LiveChanges changes, LiveTimeline timeline, int window)
@@ -146,6 +160,9 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
 
     private static partial class Log
     {
+        [LoggerMessage(LogLevel.Debug, "Gateways cannot cache the playlists of stream {StreamId}: {Reason}")]
+        public static partial void NotHeld(ILogger logger, string streamId, string reason);
+
         [LoggerMessage(LogLevel.Warning, "Stream {StreamId} cannot be served, because the database is unavailable: {Reason}")]
         public static partial void DatabaseAway(ILogger logger, string streamId, string reason);
 

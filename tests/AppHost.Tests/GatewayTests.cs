@@ -344,7 +344,8 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
     [InlineData("segment/v1-480p-00000.m4s?token=one", "private, no-store", 200_002, true)]
     [InlineData("manifest/480p?early=1", "public", 200_003, true)]
     [InlineData("segment/v1-480p-00000.m4s?entitlement=one", "private", 200_004, false)]
-    [InlineData("../my-long-show/manifest/480p", "no-cache", 200_005, false)]
+    [InlineData("../my-long-show/manifest/480p", "no-cache", 200_005, true)]
+    [InlineData("../my-long-show/manifest/480p?entitlement=one", "private, no-cache", 200_006, false)]
     public async Task A_large_body_begins_at_a_page_of_its_cache_file_and_clients_get_no_padding(
         string target,
         string caching,

@@ -59,10 +59,13 @@ public sealed class HeldPlaylistTests(LiveStack stack) : IClassFixture<LiveStack
     public async Task A_hold_hides_later_segments_and_the_end_until_it_expires()
     {
         var broadcast = await BeginAsync();
-        await HoldUntilAsync(broadcast, "2100-01-01 00:00:00.05Z");
+        await HoldUntilAsync(broadcast, "2100-01-01Z");
         await broadcast.AddAsync(2);
         await broadcast.EndAsync();
-        Assert.Equal((0, false, "@4102444799"), await PollAsync(broadcast));
+        var before = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
+        var (last, hasEnded, expires) = await PollAsync(broadcast);
+        Assert.Equal((0, false, '@'), (last, hasEnded, expires[0]));
+        Assert.InRange(long.Parse(expires[1..]), before, TimeProvider.System.GetUtcNow().ToUnixTimeSeconds());
 
         await HoldUntilAsync(broadcast, "2000-01-01Z");
         await new LiveCatalogue(stack.Store.Database).HoldAsync(broadcast.Id, Ct); // an ended stream is not held again
@@ -88,6 +91,16 @@ public sealed class HeldPlaylistTests(LiveStack stack) : IClassFixture<LiveStack
         }
     }
 
+    [Fact]
+    public async Task A_popular_stream_plays_on_if_the_database_refuses_its_holds()
+    {
+        var (replica, broadcast) = (await stack.StartReplicaAsync(AllPopular), await BeginAsync());
+        await stack.Store.ExecuteAsync($"alter table live_sessions add check (stream_id <> '{broadcast.Id}' or held_until is null)");
+        await PollAsync(broadcast, client: replica.Client);
+        await broadcast.AddAsync(2);
+        Assert.Equal((1, false, "0"), await PollAsync(broadcast, client: replica.Client));
+    }
+
     private async Task<Broadcast> BeginAsync(string? entitlement = null)
     {
         var broadcast = await stack.BeginAsync(entitlement);
@@ -104,11 +117,15 @@ public sealed class HeldPlaylistTests(LiveStack stack) : IClassFixture<LiveStack
         );
 
     /// <summary>Polls as a gateway does.</summary>
-    private async Task<(long Last, bool HasEnded, string Expires)> PollAsync(Broadcast broadcast, string query = "")
+    private async Task<(long Last, bool HasEnded, string Expires)> PollAsync(
+        Broadcast broadcast,
+        string query = "",
+        HttpClient? client = null
+    )
     {
         using HttpRequestMessage request = new(HttpMethod.Get, $"{broadcast.Path}/manifest/480p{query}");
         request.Headers.Add("X-Cache-Key", broadcast.Path);
-        using var answer = await stack.Replica.Client.SendAsync(request);
+        using var answer = await (client ?? stack.Replica.Client).SendAsync(request);
         var listing = Listing.Read(await answer.Content.ReadAsStringAsync());
         return (listing.Last, listing.HasEnded, answer.Headers.GetValues("X-Accel-Expires").Single());
     }
