@@ -12,6 +12,11 @@ internal readonly record struct Box(string Type, ReadOnlyMemory<byte> Body, int 
 {
     public int HeaderLength => Length - Body.Length;
 
+    /// <summary>Returns the kind of track that the body of an <c>hdlr</c> names, such as <c>vide</c> or <c>soun</c>.</summary>
+    /// <returns><see langword="null"/> if the body is missing or too short.</returns>
+    public static string? HandlerType(ReadOnlyMemory<byte>? handler) =>
+        handler is { Length: >= 12 } body ? Encoding.Latin1.GetString(body.Span.Slice(8, 4)) : null;
+
     /// <summary>Enumerates the boxes of one level.</summary>
     /// <exception cref="InvalidDataException">A box does not fit into the content.</exception>
     public static IEnumerable<Box> Enumerate(ReadOnlyMemory<byte> content)

@@ -69,10 +69,8 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         }
         try
         {
-            await ContentSniffer.CheckAsync(source.Path, ct);
             var prober = new SourceProbe(ffmpeg, settings, workDir);
-            var probe = await prober.ProbeAsync(source.Path, null, ct);
-            prober.Check(probe);
+            var probe = await prober.ProbeUploadAsync(source.Path, ct);
             if (!Mp4Times.Supports(mp4, probe))
             {
                 return null;
@@ -113,10 +111,8 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         CancellationToken ct
     )
     {
-        await ContentSniffer.CheckAsync(path, ct);
         var prober = new SourceProbe(ffmpeg, settings, workDir);
-        var original = await prober.ProbeAsync(path, null, ct);
-        prober.Check(original);
+        var original = await prober.ProbeUploadAsync(path, ct);
         progress?.Report(0.1);
 
         var (readPath, probe, normalized) = (path, original, (MediaFile?)null);

@@ -44,10 +44,8 @@ public sealed class SourceInspector(FfmpegRunner ffmpeg)
                 return null;
             }
             SandboxFiles.LetRead(path);
-            await ContentSniffer.CheckAsync(path, ct); // before ffprobe parses an index
             SourceProbe prober = new(ffmpeg, new MediaSettings(), FfmpegRunner.CreateWorkDir(folder));
-            var probe = await prober.ProbeAsync(path, null, ct);
-            prober.Check(probe);
+            var probe = await prober.ProbeUploadAsync(path, ct);
             return probe.DurationSeconds > 0
                 ? new(probe.DurationSeconds, probe.Video?.CodecName, probe.Video?.Width ?? 0, probe.Video?.Height ?? 0)
                 : null;

@@ -52,8 +52,7 @@ internal sealed record CodecConfiguration(byte[] Fingerprint, uint Track)
         Append(hash, "stsd", BodyOf(trak, "mdia/minf/stbl/stsd"));
     }
 
-    private static bool IsVideo(ReadOnlyMemory<byte> trak) =>
-        BodyOf(trak, "mdia/hdlr") is { Length: >= 12 } handler && handler.Span.Slice(8, 4).SequenceEqual("vide"u8);
+    private static bool IsVideo(ReadOnlyMemory<byte> trak) => Box.HandlerType(BodyOf(trak, "mdia/hdlr")) == "vide";
 
     private static uint TrackOf(ReadOnlyMemory<byte> trak) =>
         BehindDates(BodyOf(trak, "tkhd")) is { Length: 4 } id ? BinaryPrimitives.ReadUInt32BigEndian(id.Span) : 0;

@@ -107,8 +107,7 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
             var left = MaxSamples;
             foreach (var (stream, track) in Box.Enumerate(movie).Where(box => box.Type == "trak").Index())
             {
-                var handler = Box.Find(track.Body, "mdia/hdlr").Body.Span;
-                if (handler.Length >= 12 && (handler[8..].StartsWith("vide"u8) || handler[8..].StartsWith("soun"u8)))
+                if (Box.HandlerType(Box.Find(track.Body, "mdia/hdlr").Body) is "vide" or "soun")
                 {
                     tracks[stream] = new(track.Body, movie, left);
                     left -= tracks[stream].Count;

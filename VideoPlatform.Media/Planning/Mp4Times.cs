@@ -30,7 +30,7 @@ internal static class Mp4Times
         // ffmpeg takes a picture's duration from its bytes. Only that of the last one matters.
         var (video, tail) = (probe.Video!, Math.Max(0, probe.DurationSeconds - 1));
         await source.FetchAsync(index.RangesAt(probe, [tail], index.Tracks[video.Index].Count), ct);
-        var (reported, isKnown) = (index.Tracks.Keys.ToDictionary(stream => stream, _ => new Dictionary<int, Packet>()), true);
+        var reported = index.Tracks.Keys.ToDictionary(stream => stream, _ => new Dictionary<int, Packet>());
         await prober.ReadAsync(
             source.Path,
             probe.Demuxer,
@@ -40,13 +40,12 @@ internal static class Mp4Times
                 if (fields.Length >= 5 && int.TryParse(fields[0], out var stream) && index.Tracks.TryGetValue(stream, out var track))
                 {
                     var sample = Array.BinarySearch(track.Offsets, Number(fields[3]) ?? -1);
-                    isKnown &= sample >= 0;
                     reported[stream][sample] = new(Number(fields[1]), Number(fields[2]) ?? 0, !fields[4].Contains('D'));
                 }
             },
             ct
         );
-        if (!isKnown || !index.Tracks.All(track => Agrees(track.Value, reported[track.Key])))
+        if (!index.Tracks.All(track => Agrees(track.Value, reported[track.Key])))
         {
             return null;
         }
@@ -71,7 +70,8 @@ internal static class Mp4Times
     private static bool Agrees(SampleTable track, Dictionary<int, Packet> reported)
     {
         var shown = Enumerable.Range(0, track.Count).Where(track.IsShown);
-        return reported.ContainsKey(shown.FirstOrDefault(-1))
+        return reported.Keys.All(sample => sample >= 0) // negative: the table has no sample at the packet's position
+            && reported.ContainsKey(shown.FirstOrDefault(-1))
             && reported.ContainsKey(shown.Last())
             && reported.All(each =>
                 track.IsShown(each.Key) ? each.Value.IsShown && each.Value.Time == track.Times[each.Key] : !each.Value.IsShown

@@ -53,8 +53,7 @@ internal static class SampleTableCheck
                     Check(Box.Enumerate(box.Body), fileBytes, isSound);
                     break;
                 case "mdia":
-                    var handler = (Box.TryFind(box.Body, "hdlr")?.Body ?? ReadOnlyMemory<byte>.Empty).Span;
-                    Check(Box.Enumerate(box.Body), fileBytes, handler.Length >= 12 && handler.Slice(8, 4).SequenceEqual("soun"u8));
+                    Check(Box.Enumerate(box.Body), fileBytes, Box.HandlerType(Box.TryFind(box.Body, "hdlr")?.Body) == "soun");
                     break;
                 case "stsd"
                     when body.Length >= 16

@@ -31,6 +31,16 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
             + "stream_disposition=default,attached_pic:stream_tags=language,title:stream_side_data=side_data_type,rotation",
     ];
 
+    /// <summary>Probes a file as it was uploaded, and checks that it can become a video.</summary>
+    /// <exception cref="MediaUnusableException">It cannot.</exception>
+    public async Task<IMediaAnalysis> ProbeUploadAsync(string path, CancellationToken ct)
+    {
+        await ContentSniffer.CheckAsync(path, ct); // before ffprobe parses an index
+        var probe = await ProbeAsync(path, null, ct);
+        Check(probe);
+        return probe;
+    }
+
     public Task<IMediaAnalysis> ProbeAsync(string path, string? demuxer, CancellationToken ct) =>
         AnalyseAsync(
             ffmpeg,

@@ -143,6 +143,14 @@ public sealed class PartialSourceTests
         Assert.Equal((true, source.Bytes), (source.IsComplete, fetched));
     }
 
+    [Fact]
+    public async Task An_empty_source_is_complete_without_a_request()
+    {
+        SourceFile source = new(await Sources.WriteAsync([], "bin"), (_, _, _) => throw new InvalidOperationException("It has no range."));
+        await source.FetchAllAsync(Ct);
+        Assert.Equal((true, 0), (source.IsComplete, source.Bytes));
+    }
+
     private static Task<string> SourceAsync() =>
         Sources.ClipAsync(
             "partial",
