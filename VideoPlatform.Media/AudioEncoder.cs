@@ -19,6 +19,9 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
     /// <summary>The encoder looks two frames ahead. With this much more sound, the opening has its final bytes.</summary>
     private const double OpeningMarginSeconds = 0.5;
 
+    /// <summary>Leaves most of the cores to the picture's first segment, which needs several times as long as the sound's.</summary>
+    private const int NicenessBesideOpening = FfmpegSandbox.DefaultNiceness + 5;
+
     /// <param name="source">The source, or the normalized file if the plan has one.</param>
     /// <param name="scratchDir">Existing directory for the result's files.</param>
     /// <param name="offer">Called while the encoding continues, or <see langword="null"/>. The result has all segments.</param>
@@ -34,12 +37,11 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
     {
         var offered = offer is null ? 0 : await OfferOpeningAsync(plan, source, scratchDir, offer, ct);
         await source.FetchAllAsync(ct);
-        var path = source.Path;
         var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
         try
         {
             var encoding = ffmpeg.RunAsync(
-                FfmpegCommand.Of(plan.Settings, AudioArguments.Build(plan, path), workDir, path) with
+                CommandOf(plan, source, workDir, null) with
                 {
                     OnLine = new FfmpegProgress("out_time_us", plan.DurationSeconds * 1e6, OutputClock.ShiftSeconds * 1e6, progress).Accept,
                 },
@@ -70,6 +72,12 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         }
     }
 
+    private static FfmpegCommand CommandOf(MediaPlan plan, SourceFile source, string workDir, double? seconds) =>
+        FfmpegCommand.Of(plan.Settings, AudioArguments.Build(plan, source.Path, seconds), workDir, source.Path) with
+        {
+            Niceness = plan.HasOpening ? NicenessBesideOpening : FfmpegSandbox.DefaultNiceness,
+        };
+
     /// <summary>Offers the first segments before the rest of the source is fetched.</summary>
     /// <returns>The number of segments that were taken.</returns>
     private async Task<int> OfferOpeningAsync(
@@ -86,24 +94,40 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
             return 0;
         }
 
+        // A viewer waits for the very first one.
+        var offered = await OfferUntilAsync(plan, source, scratchDir, offer, 0, 1, ct);
+        return offered is 0 || offered == count ? offered : await OfferUntilAsync(plan, source, scratchDir, offer, offered, count, ct);
+    }
+
+    /// <summary>Encodes the first <paramref name="count"/> segments, and offers those after the first <paramref name="offered"/>.</summary>
+    /// <returns>The number of segments that have been taken in all.</returns>
+    private async Task<int> OfferUntilAsync(
+        MediaPlan plan,
+        SourceFile source,
+        string scratchDir,
+        SegmentOffer offer,
+        int offered,
+        int count,
+        CancellationToken ct
+    )
+    {
         await source.FetchAsync(plan.Layout!.RangesOf(count), ct);
         var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
         try
         {
             var seconds = VideoPlan.SecondsOf(plan.Video!.Segments[count].Start) + OpeningMarginSeconds;
-            var command = FfmpegCommand.Of(plan.Settings, AudioArguments.Build(plan, source.Path, seconds), workDir, source.Path);
-            if (await ffmpeg.RunAsync(command, ct) is not "")
+            if (await ffmpeg.RunAsync(CommandOf(plan, source, workDir, seconds), ct) is not "")
             {
-                return 0; // it may have read bytes that were not fetched
+                return offered; // it may have read bytes that were not fetched
             }
 
             var tracks = await SplitAsync(plan, workDir, scratchDir, Task.CompletedTask, offer: null, offered: 0, ct);
-            var parts = tracks.Select(track => track with { Segments = [.. track.Segments.Take(count)] }).ToList();
-            return tracks.All(track => track.Segments.Count > count) && await offer(0, parts, ct) ? count : 0;
+            var parts = tracks.Select(track => track with { Segments = [.. track.Segments.Take(offered..count)] }).ToList();
+            return tracks.All(track => track.Segments.Count > count) && await offer(offered, parts, ct) ? count : offered;
         }
         catch (MediaFailureException)
         {
-            return 0; // the whole source decides
+            return offered; // the whole source decides
         }
         finally
         {

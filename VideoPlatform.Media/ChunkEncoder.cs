@@ -23,26 +23,17 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         plan = plan.For(chunk);
         var path = source.Path;
         await source.FetchAsync(plan.Layout?.RangesOf(chunk.FirstSegment + chunk.SegmentCount) ?? [(0, source.Bytes)], ct);
-        if (!source.IsComplete)
+        if (!source.IsComplete && await TryFlawlessAsync() is { } early)
         {
-            try
-            {
-                // Bytes that were not fetched look like damage, so only a flawless result counts.
-                if (
-                    await TryAsync(chunk.SeekSeconds, coversHoles: false) is { DecoderMessages: "" } result
-                    && result.Frames == chunk.Frames
-                )
-                {
-                    return result;
-                }
-            }
-            catch (MediaFailureException)
-            {
-                // Try again with the whole source.
-            }
+            return early;
         }
 
         await source.FetchAllAsync(ct);
+        if (chunk.SecondHalf is not null && await TryFlawlessAsync() is { } halved)
+        {
+            return halved;
+        }
+
         // Frames are missing if the source's index is inexact or the media is damaged. Reading from further back helps only against the
         // first. The last attempt fills holes.
         (double? Seek, bool CoversHoles)[] ways = chunk.SeekSeconds is null
@@ -66,26 +57,73 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
 
         return await TryAsync(ways[^1].Seek, ways[^1].CoversHoles);
 
+        // Bytes that were not fetched look like damage, and only one process can fill holes across the middle of a segment.
+        async Task<ChunkResult?> TryFlawlessAsync()
+        {
+            // A decoder that starts within an open group of pictures reports errors.
+            HalfPlan?[] halves = chunk.SecondHalf is { SeekSeconds: not null } second
+                ? [second, second with { SeekSeconds = null }]
+                : [chunk.SecondHalf];
+            foreach (var half in halves)
+            {
+                try
+                {
+                    var result = await (
+                        half is null
+                            ? TryAsync(chunk.SeekSeconds, coversHoles: false)
+                            : RunAsync(plan, chunk, ChunkArguments.Halves(plan, chunk, half, path), path, scratchDir, progress, ct)
+                    );
+                    if (result.DecoderMessages == "" && result.Frames == chunk.Frames)
+                    {
+                        return result;
+                    }
+                }
+                catch (MediaFailureException failure) when (failure.Failure.IsPermanent || !source.IsComplete)
+                {
+                    // Try the next way.
+                }
+            }
+            return null;
+        }
+
         async Task<ChunkResult> TryAsync(double? seekSeconds, bool coversHoles)
         {
-            var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
-            try
-            {
-                var arguments = ChunkArguments.Build(plan, chunk, path, seekSeconds, coversHoles);
-                var messages = await ffmpeg.RunAsync(
-                    FfmpegCommand.Of(plan.Settings, arguments, workDir, path) with
-                    {
-                        OnLine = new FfmpegProgress("frame", chunk.Frames, 0, progress).Accept,
-                    },
-                    ct
-                );
-                return (await ReadAsync(plan, chunk, workDir, scratchDir, messages, ct)) with { HasHoles = coversHoles };
-            }
-            finally
-            {
-                Directory.Delete(workDir, recursive: true);
-            }
+            var arguments = ChunkArguments.Build(plan, chunk, path, seekSeconds, coversHoles);
+            return await RunAsync(plan, chunk, [arguments], path, scratchDir, progress, ct) with { HasHoles = coversHoles };
         }
+    }
+
+    /// <param name="processes">The arguments of one ffmpeg, or of the two that encode a half each.</param>
+    private async Task<ChunkResult> RunAsync(
+        MediaPlan plan,
+        ChunkPlan chunk,
+        IReadOnlyList<string>[] processes,
+        string sourcePath,
+        string scratchDir,
+        IProgress<double>? progress,
+        CancellationToken ct
+    )
+    {
+        List<string> workDirs = [];
+        try
+        {
+            workDirs.AddRange(processes.Select(_ => FfmpegRunner.CreateWorkDir(scratchDir)));
+            var messages = await Task.WhenAll(processes.Select(RunOneAsync));
+            return await ReadAsync(plan, chunk, workDirs, scratchDir, string.Concat(messages), ct);
+        }
+        finally
+        {
+            workDirs.ForEach(workDir => Directory.Delete(workDir, recursive: true));
+        }
+
+        Task<string> RunOneAsync(IReadOnlyList<string> arguments, int i) =>
+            ffmpeg.RunAsync(
+                FfmpegCommand.Of(plan.Settings, arguments, workDirs[i], sourcePath) with
+                {
+                    OnLine = new FfmpegProgress("frame", (double)chunk.Frames / processes.Length, 0, i == 0 ? progress : null).Accept,
+                },
+                ct
+            );
     }
 
     /// <summary>Checks for pictures that last too long and for segments that start without one. Both stop players.</summary>
@@ -100,7 +138,7 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
     private static async Task<ChunkResult> ReadAsync(
         MediaPlan plan,
         ChunkPlan chunk,
-        string workDir,
+        List<string> workDirs,
         string scratchDir,
         string messages,
         CancellationToken ct
@@ -109,13 +147,13 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         var parts = new List<TrackPart>();
         foreach (var rendition in plan.Video!.Renditions)
         {
-            var encoded = Path.Combine(workDir, ChunkArguments.OutputName(rendition));
+            var encoded = workDirs.ConvertAll(workDir => Path.Combine(workDir, ChunkArguments.OutputName(rendition)));
             parts.Add(await VideoSegmenter.SplitAsync(plan, chunk, rendition, encoded, scratchDir, ct));
         }
 
         EnsureAligned(parts);
-        var tiles = await OutputFile.ReadAsync(Path.Combine(workDir, ChunkArguments.TilesName), ct);
-        var poster = await OutputFile.ReadAsync(Path.Combine(workDir, ChunkArguments.PosterName), ct);
+        var tiles = await OutputFile.ReadAsync(Path.Combine(workDirs[0], ChunkArguments.TilesName), ct);
+        var poster = await OutputFile.ReadAsync(Path.Combine(workDirs[0], ChunkArguments.PosterName), ct);
         return new ChunkResult
         {
             Index = chunk.Index,

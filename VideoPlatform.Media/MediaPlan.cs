@@ -209,7 +209,14 @@ public sealed record ChunkPlan(
 {
     /// <summary>Names of the renditions, or <see langword="null"/> for all.</summary>
     public IReadOnlyList<string>? Renditions { get; init; }
+
+    /// <summary>Set if two processes share the chunk's only segment, because a viewer waits for it (ADR 34).</summary>
+    public HalfPlan? SecondHalf { get; init; }
 }
+
+/// <param name="Frames">The frames from the middle of a segment on.</param>
+/// <param name="SeekSeconds">See <see cref="ChunkPlan.SeekSeconds"/>.</param>
+public sealed record HalfPlan(SegmentPlan Frames, double? SeekSeconds);
 
 public sealed record StoryboardPlan(int Columns, int Rows, int TileWidth, int TileHeight, int Count, double IntervalSeconds);
 

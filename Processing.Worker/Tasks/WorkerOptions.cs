@@ -59,6 +59,12 @@ public sealed class WorkerOptions
     [Range(1, 64, ErrorMessage = Between)]
     public int Threads { get; set; } = 1;
 
+    /// <summary>
+    /// Maximum number of segments that new plans encode in a small rendition first. While they play, the workers get ahead with the others.
+    /// </summary>
+    [Range(0, 100, ErrorMessage = Between)]
+    public int OpeningSegments { get; set; } = 8;
+
     /// <summary>x264 preset of live streams. The capacity for live streams is measured with it.</summary>
     [RegularExpression(
         "^(ultrafast|superfast|veryfast|faster|fast|medium)$",

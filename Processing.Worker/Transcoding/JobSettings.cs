@@ -14,13 +14,10 @@ internal static class JobSettings
     /// </summary>
     private static readonly LadderRung _chunkSize = new(480, 1_150);
 
-    /// <summary>At most 48 s are encoded in a small rendition first. While they play, the workers get ahead with the others.</summary>
-    private const int OpeningSegments = 8;
-
     /// <summary>A rung above every source: the picture keeps its size, and the bit rate follows from it.</summary>
     private static readonly LadderRung _sourceSize = new(4320, 45_000);
 
-    public static MediaSettings Ingest(WorkerOptions options) => Common(options) with { OpeningSegments = OpeningSegments };
+    public static MediaSettings Ingest(WorkerOptions options) => Common(options) with { OpeningSegments = options.OpeningSegments };
 
     /// <summary>
     /// For the chunk store: a video is copied if its ten-second segments fit a chunk, and otherwise encoded in one rendition that always

@@ -14,7 +14,30 @@ internal static class ChunkArguments
     public static string OutputName(RenditionPlan rendition) => $"{rendition.Name}.mp4";
 
     /// <param name="seekSeconds">Where reading starts, or <see langword="null"/> for the beginning of the file.</param>
-    public static IReadOnlyList<string> Build(MediaPlan plan, ChunkPlan chunk, string sourcePath, double? seekSeconds, bool coversHoles)
+    public static IReadOnlyList<string> Build(MediaPlan plan, ChunkPlan chunk, string sourcePath, double? seekSeconds, bool coversHoles) =>
+        Build(plan, chunk, sourcePath, seekSeconds, coversHoles, isHalf: false);
+
+    /// <summary>Returns the arguments of two processes that encode a half of the video's first segment each.</summary>
+    public static IReadOnlyList<string>[] Halves(MediaPlan plan, ChunkPlan chunk, HalfPlan half, string sourcePath)
+    {
+        // For its process, each half is a segment.
+        var segments = plan.Video!.Segments;
+        var halved = plan with { Video = plan.Video with { Segments = [segments[0], half.Frames, .. segments.Skip(1)] } };
+        return
+        [
+            Build(halved, chunk, sourcePath, null, coversHoles: false, isHalf: true),
+            Build(halved, chunk with { FirstSegment = 1 }, sourcePath, half.SeekSeconds, coversHoles: false, isHalf: true),
+        ];
+    }
+
+    private static IReadOnlyList<string> Build(
+        MediaPlan plan,
+        ChunkPlan chunk,
+        string sourcePath,
+        double? seekSeconds,
+        bool coversHoles,
+        bool isHalf
+    )
     {
         var video = plan.Video!;
         var threads = $"{plan.Settings.Threads}";
@@ -33,13 +56,20 @@ internal static class ChunkArguments
             FfmpegArguments.FileUrl(sourcePath),
             "-filter_complex",
             FilterGraph.Build(plan, chunk, coversHoles),
-            .. video.Renditions.SelectMany((rendition, i) => Rendition(plan, chunk, rendition, i, coversHoles)),
+            .. video.Renditions.SelectMany((rendition, i) => Rendition(plan, chunk, rendition, i, coversHoles, isHalf)),
             .. chunk.TileTicks.Count > 0 ? Image(FilterGraph.TilesLabel, TilesName, "5", video.Picture) : [],
             .. chunk.PosterTick is not null ? Image(FilterGraph.PosterLabel, PosterName, "3", video.Picture) : [],
         ];
     }
 
-    private static IEnumerable<string> Rendition(MediaPlan plan, ChunkPlan chunk, RenditionPlan rendition, int index, bool coversHoles)
+    private static IEnumerable<string> Rendition(
+        MediaPlan plan,
+        ChunkPlan chunk,
+        RenditionPlan rendition,
+        int index,
+        bool coversHoles,
+        bool isHalf
+    )
     {
         var colours = plan.Video!.Picture.Colours;
         return
@@ -48,7 +78,7 @@ internal static class ChunkArguments
             $"[{FilterGraph.RenditionLabel(index)}]",
             "-pix_fmt",
             "yuv420p",
-            .. VideoEncoders.Arguments(plan.Settings, rendition, plan.Video.FrameRate),
+            .. VideoEncoders.Arguments(plan.Settings, rendition, plan.Video.FrameRate, isHalf),
             .. ForcedKeyFrames(plan, chunk, coversHoles),
             "-colorspace",
             colours.Matrix,

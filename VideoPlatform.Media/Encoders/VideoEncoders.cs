@@ -26,12 +26,15 @@ internal static class VideoEncoders
     public static int MaxBandwidth(MediaSettings settings, RenditionPlan rendition) =>
         (int)(rendition.MaxKbps * 1000 * (1 + (BufferSeconds / settings.SegmentSeconds)));
 
-    public static IReadOnlyList<string> Arguments(MediaSettings settings, RenditionPlan rendition, double frameRate)
+    /// <param name="isHalf">Each half of a segment starts with half of the VBV buffer, so that <see cref="MaxBandwidth"/> holds.</param>
+    public static IReadOnlyList<string> Arguments(MediaSettings settings, RenditionPlan rendition, double frameRate, bool isHalf)
     {
         var preset = Math.Max(0, TranscodeFormats.Presets.IndexOf(settings.Preset));
         var fps = $"fps={(int)Math.Round(frameRate * 1000)}/1000";
         var maxRate = settings.VideoBitrate is { } average ? (long)(average * PeakOfAverage) : rendition.MaxKbps * 1000L;
-        string[] buffer = ["-maxrate", $"{maxRate}", "-bufsize", $"{(long)(maxRate * BufferSeconds)}"];
+        var bits = (long)(maxRate * BufferSeconds);
+        string[] start = isHalf ? ["-rc_init_occupancy", $"{bits / 2}"] : [];
+        string[] buffer = ["-maxrate", $"{maxRate}", "-bufsize", $"{bits}", .. start];
         string[] Rate(double crf) => settings.VideoBitrate is { } bitrate ? ["-b:v", $"{bitrate}"] : ["-crf", $"{crf}"];
         string[] own = settings.VideoCodec switch
         {

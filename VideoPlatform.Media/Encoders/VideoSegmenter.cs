@@ -6,16 +6,17 @@ namespace VideoPlatform.Media.Encoders;
 /// <summary>Cuts a chunk's rendition that ffmpeg wrote into segments with output times.</summary>
 internal static class VideoSegmenter
 {
+    /// <param name="fragmentedPaths">One file with a fragment for each segment, or the two halves of the only segment.</param>
     public static async Task<TrackPart> SplitAsync(
         MediaPlan plan,
         ChunkPlan chunk,
         RenditionPlan rendition,
-        string fragmentedPath,
+        IReadOnlyList<string> fragmentedPaths,
         string scratchDir,
         CancellationToken ct
     )
     {
-        await using var file = OutputFile.OpenRead(fragmentedPath);
+        await using var file = OutputFile.OpenRead(fragmentedPaths[0]);
         var reader = new FragmentReader(file);
         var init = await reader.ReadInitAsync(ct);
         if (init.Timescale != VideoPlan.Timescale)
@@ -33,7 +34,11 @@ internal static class VideoSegmenter
         var segments = new List<SegmentPart>();
         for (var i = chunk.FirstSegment; i < chunk.FirstSegment + chunk.SegmentCount; i++)
         {
-            var samples = await reader.ReadFragmentAsync(ct) ?? throw Missing(plan, i);
+            IReadOnlyList<Sample> samples = await reader.ReadFragmentAsync(ct) ?? throw Missing(plan, i);
+            if (fragmentedPaths is [_, var secondHalf])
+            {
+                samples = [.. samples, .. await ReadHalfAsync(secondHalf, init, ct) ?? throw Missing(plan, i)];
+            }
             segments.Add(
                 await WriteAsync(
                     plan,
@@ -49,6 +54,14 @@ internal static class VideoSegmenter
         return await reader.ReadFragmentAsync(ct) is null
             ? new TrackPart(rendition.Name, init.Codecs, init.Timescale, initFile, segments)
             : throw new InvalidDataException("The encoder made more key frames than requested.");
+    }
+
+    /// <returns><see langword="null"/> if it has no picture, or cannot be decoded with the first half's initialization segment.</returns>
+    private static async Task<IReadOnlyList<Sample>?> ReadHalfAsync(string path, TrackInit first, CancellationToken ct)
+    {
+        await using var file = OutputFile.OpenRead(path);
+        var reader = new FragmentReader(file);
+        return (await reader.ReadInitAsync(ct)).Content.Span.SequenceEqual(first.Content.Span) ? await reader.ReadFragmentAsync(ct) : null;
     }
 
     /// <param name="shown">The segment's samples in decode order, with output times.</param>

@@ -14,6 +14,9 @@ internal static class ChunkPlanner
     /// <summary>The opening is decoded twice. This is the maximum cost of that, as a part of the work for the whole video.</summary>
     private const double MaxOpeningCost = 0.025;
 
+    /// <summary>Fewer frames are encoded in the time that a second process needs to start.</summary>
+    private const int MinHalvedFrames = 24;
+
     /// <summary>The opening has the smallest rendition that is still good to watch.</summary>
     private const int MinOpeningShortSide = 360;
 
@@ -72,20 +75,13 @@ internal static class ChunkPlanner
                 var frameCount = video.Segments.Skip(segment).Take(count).Sum(part => part.Frames);
                 var start = frames.Ticks[firstFrame] - originTicks;
                 var next = firstFrame + frameCount < frames.Count ? frames.Ticks[firstFrame + frameCount] - originTicks : long.MaxValue;
-                var seek = VideoPlan.SecondsOf(frames.Ticks[firstFrame]) - startSeconds;
-                // With the margin, a chunk that begins at a key frame would decode the whole group of pictures before it.
-                var usual = frames.KeyFrameFor(frames.Ticks[firstFrame]) is { } key
-                    ? Math.Max(seek - SeekMarginSeconds, VideoPlan.SecondsOf(key) - startSeconds + RoundingSeconds)
-                    : seek - SeekMarginSeconds;
-                // A demuxer can fail to find anything before the first frame.
-                var least = Math.Max(SeekMarginSeconds, VideoPlan.SecondsOf(frames.First) - startSeconds);
                 chunks.Add(
                     new ChunkPlan(
                         chunks.Count,
                         segment,
                         count,
-                        SeekTo(usual, least),
-                        SeekTo(seek - SafeSeekMarginSeconds, least),
+                        SeekFor(firstFrame),
+                        SeekTo(frames.Ticks[firstFrame], -SafeSeekMarginSeconds),
                         frameCount,
                         Math.Round(frameCount * (PixelsOf(renditions) + (DecodeWeight * sourcePixels)) / 1e6, 1),
                         isOpening ? [] : [.. tiles.Where(tile => tile >= start && tile < next)],
@@ -95,12 +91,31 @@ internal static class ChunkPlanner
                     )
                     {
                         Renditions = segment < opening ? [.. renditions.Select(rendition => rendition.Name)] : null,
+                        SecondHalf =
+                            isOpening && segment == 0 && count == 1 && frameCount >= MinHalvedFrames ? HalfFrom(frameCount / 2) : null,
                     }
                 );
                 segment += count;
                 firstFrame += frameCount;
             }
         }
+
+        HalfPlan HalfFrom(int frame) =>
+            new(new(frames.Ticks[frame] - originTicks, frames.CutBefore(frame), video.Segments[0].Frames - frame), SeekFor(frame));
+
+        // With the margin, a chunk that begins at a key frame would decode the whole group of pictures before it.
+        double? SeekFor(int frame) =>
+            frames.KeyFrameFor(frames.Ticks[frame]) is { } key
+            && VideoPlan.SecondsOf(frames.Ticks[frame] - key) < SeekMarginSeconds + RoundingSeconds
+                ? SeekTo(key, RoundingSeconds)
+                : SeekTo(frames.Ticks[frame], -SeekMarginSeconds);
+
+        // A demuxer can fail to find anything before the first frame.
+        double? SeekTo(long ticks, double offsetSeconds) =>
+            VideoPlan.SecondsOf(ticks) - startSeconds + offsetSeconds is var seconds
+            && seconds > Math.Max(SeekMarginSeconds, VideoPlan.SecondsOf(frames.First) - startSeconds)
+                ? Math.Round(seconds, 3)
+                : null;
     }
 
     /// <summary>Returns how many segments one rendition gets before the others. A single rendition needs no head start.</summary>
@@ -118,8 +133,6 @@ internal static class ChunkPlanner
 
     private static long PixelsOf(IEnumerable<RenditionPlan> renditions) =>
         renditions.Sum(rendition => (long)rendition.Width * rendition.Height);
-
-    private static double? SeekTo(double seconds, double least) => seconds > least ? Math.Round(seconds, 3) : null;
 
     /// <summary>Returns the time of each tile's frame: the one on screen when the tile's interval begins.</summary>
     private static List<long> TileFrames(StoryboardPlan? storyboard, FrameTimes frames, long originTicks)

@@ -72,6 +72,29 @@ internal static class FirstFrameBench
         }
     }
 
+    /// <summary>Compares the time from POST to READY with an opening to the time without, on two platforms that run all the time.</summary>
+    public static async Task<double> OpeningAsync(Session session, CancellationToken ct)
+    {
+        var source = await Sources.VideoAsync(session, Size, 60, noise: 6, ct, Bitrate);
+        var with = await session.StartAsync(new(), ct);
+        var without = await session.StartAsync(new(HasOpening: false), ct);
+        await Task.WhenAll(Transcoding.WarmUpAsync(with, session, ct), Transcoding.WarmUpAsync(without, session, ct));
+        List<double> ratios = [];
+        while (ratios.Count < (session.Quick ? 1 : 5))
+        {
+            Dictionary<Platform, double> seconds = [];
+            foreach (var platform in ratios.Count % 2 == 0 ? [with, without] : (Platform[])[without, with])
+            {
+                seconds[platform] = (await Transcoding.RunAsync(platform, source, ct)).WallSeconds;
+            }
+
+            ratios.Add(seconds[with] / seconds[without]);
+            Session.Print($"pair {ratios.Count}: with an opening {seconds[with]:0.0} s, without {seconds[without]:0.0} s");
+        }
+
+        return new Figures(ratios).Median;
+    }
+
     /// <summary>Uploads a video and shows its first frame as soon as its status says that it can be played.</summary>
     private static async Task<(Guid Video, double Seconds, long Accepted)> PlayAsync(
         Session session,

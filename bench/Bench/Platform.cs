@@ -27,6 +27,7 @@ namespace Bench;
 /// <param name="StoreSettings">Additional settings of the storage nodes and the metadata service.</param>
 /// <param name="AsShipped">Has the default settings, all limits and the dashboard. Only <paramref name="Workers"/> still applies.</param>
 /// <param name="ApiReplicas">Number of Upload.Api processes, and of Streaming.Api processes.</param>
+/// <param name="HasOpening">Whether plans begin with a small rendition, for early playback.</param>
 public sealed record PlatformOptions(
     int Workers = 2,
     int Threads = 1,
@@ -34,7 +35,8 @@ public sealed record PlatformOptions(
     IReadOnlyDictionary<string, string>? UploadSettings = null,
     IReadOnlyDictionary<string, string>? StoreSettings = null,
     bool AsShipped = false,
-    int ApiReplicas = 2
+    int ApiReplicas = 2,
+    bool HasOpening = true
 )
 {
     /// <summary>Settings of Upload.Api with which one client can send as fast as it is answered.</summary>
@@ -103,6 +105,11 @@ public sealed class Platform : IAsyncDisposable
         {
             ["Worker__Threads"] = options.Threads.ToString(CultureInfo.InvariantCulture),
         };
+        if (!options.HasOpening)
+        {
+            worker["Worker__OpeningSegments"] = "0";
+        }
+
         foreach (var (i, height) in _ladder.Index())
         {
             worker[$"Worker__Heights__{i}"] = height.ToString(CultureInfo.InvariantCulture);

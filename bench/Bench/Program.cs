@@ -9,6 +9,7 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["ten"] = TranscodeBench.TenAsync,
     ["shapes"] = TranscodeBench.ShapesAsync,
     ["first-frame"] = FirstFrameBench.RunAsync,
+    ["opening"] = FirstFrameBench.OpeningAsync,
     ["segments"] = SegmentsBench.RunAsync,
     ["private"] = PrivateBench.RunAsync,
     ["live"] = LiveBench.RunAsync,
@@ -38,7 +39,7 @@ if (args is not [var name, ..] || !benches.TryGetValue(name, out var bench))
 
 // Ctrl-C, SIGTERM and the timeout cancel the benchmark. Disposing the session ends every process. A second signal ends this one
 // immediately.
-using CancellationTokenSource stop = new(TimeSpan.FromMinutes(20));
+using CancellationTokenSource stop = new(TimeSpan.FromMinutes(40));
 void Stop(PosixSignalContext signal)
 {
     signal.Cancel = !stop.IsCancellationRequested;

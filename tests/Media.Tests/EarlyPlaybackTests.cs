@@ -1,6 +1,8 @@
+using System.Globalization;
 using Lifecycle.Contracts.Media;
 using Streaming.Api.Playlists;
 using VideoPlatform.Media;
+using VideoPlatform.Media.Encoders;
 using static Media.Tests.TestCatalogues;
 
 namespace Media.Tests;
@@ -26,6 +28,44 @@ public sealed class EarlyPlaybackTests
         );
         await PlayableChecks.CheckAsync(source, video);
         await PlayableChecks.CheckToneAsync(video, 0.03);
+    }
+
+    /// <summary>The noise needs more than the rung's rate, so each half spends all of its buffer.</summary>
+    [Theory]
+    [InlineData("keyint=25")]
+    [InlineData("keyint=250")]
+    [InlineData("keyint=24:min-keyint=24:open-gop=1:bframes=3:b-adapt=0")]
+    public async Task The_first_segment_is_joined_from_two_halves_with_all_its_frames_and_within_its_bandwidth(string groups)
+    {
+        var source = await Sources.ClipAsync(
+            "halves",
+            "mp4",
+            Sources.Picture("25", 20, ",noise=alls=60:allf=t:enable='lt(t,4)'", "256x144"),
+            "",
+            $"-c:v libx264 -preset superfast -pix_fmt yuv420p -x264-params scenecut=0:{groups}"
+        );
+        var plan = await PlanAsync(source, _settings with { SegmentSeconds = 4, Crf = 10, Ladder = [new(144, 300), new(140, 250)] });
+        Assert.Equal([50], plan.Chunks.Select(chunk => chunk.SecondHalf?.Frames.Frames).OfType<int>());
+        var (joined, path) = await FirstSegmentAsync(plan, source);
+        Assert.Equal([0, 50], await KeyFramesAsync(path));
+        Assert.Equal((0, 4 * VideoPlan.Timescale, 100, 3600), (joined.Start, joined.Duration, joined.Samples, joined.MaxGap));
+        Assert.InRange(joined.File.Bytes * 8 / 4, 300_000, VideoEncoders.MaxBandwidth(plan.Settings, plan.Video!.Renditions[0]));
+
+        var chunk = plan.Chunks[0];
+        var unsought = plan with { Chunks = [chunk with { SecondHalf = chunk.SecondHalf! with { SeekSeconds = null } }] };
+        Assert.Equal(joined, (await FirstSegmentAsync(unsought, source)).Segment);
+    }
+
+    [Fact]
+    public async Task One_process_encodes_a_first_segment_that_is_damaged()
+    {
+        var source = await ClipAsync();
+        var plan = await PlanAsync(source, _settings);
+        var content = await File.ReadAllBytesAsync(source, Ct);
+        var position = int.Parse((await Tool.ProbeAsync(source, "v:0", "packet=pos"))[10].Split(',')[0], CultureInfo.InvariantCulture);
+        content.AsSpan(position, 16).Fill(0xff);
+        var (_, path) = await FirstSegmentAsync(plan, await Sources.WriteAsync(content, "mp4"));
+        Assert.Equal([0], await KeyFramesAsync(path));
     }
 
     [Theory]
@@ -167,6 +207,18 @@ public sealed class EarlyPlaybackTests
 
         static IEnumerable<string> Keys(Catalogue catalogue) => catalogue.Audio[0].Segments.Select(segment => segment.Object.Key);
     }
+
+    /// <returns>The segment, and a file that has it after its initialization segment.</returns>
+    private static async Task<(SegmentPart Segment, string Path)> FirstSegmentAsync(MediaPlan plan, string source)
+    {
+        var folder = Sources.NewFolder("first");
+        var track = Assert.Single((await new ChunkEncoder(Pipeline.Ffmpeg).EncodeAsync(plan, 0, new(source), folder, null, Ct)).Renditions);
+        byte[] content = [.. track.Files.SelectMany(file => File.ReadAllBytes(file.PathIn(folder)))];
+        return (Assert.Single(track.Segments), await Sources.WriteAsync(content, "mp4"));
+    }
+
+    private static async Task<IEnumerable<int>> KeyFramesAsync(string path) =>
+        (await Tool.ProbeAsync(path, "v:0", "frame=key_frame")).Index().Where(frame => frame.Item[0] == '1').Select(frame => frame.Index);
 
     private static Task<string> ClipAsync() =>
         Sources.ClipAsync("opening", "mp4", Sources.Picture("25", 20, size: "320x180"), Sources.Sine(20), Encode);

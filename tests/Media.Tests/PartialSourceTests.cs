@@ -83,7 +83,7 @@ public sealed class PartialSourceTests
         var path = await SourceAsync();
         var (plan, source) = (await PlanAsync(path, isLayoutWrong), await RemoteAsync(path));
         List<MediaFile> offered = [];
-        var early = 0;
+        List<int> early = [];
         var result = await new AudioEncoder(Pipeline.Ffmpeg).EncodeAsync(
             plan,
             source,
@@ -93,12 +93,12 @@ public sealed class PartialSourceTests
             {
                 Assert.Equal(offered.Count, first);
                 offered.AddRange(parts[0].Segments.Select(segment => segment.File));
-                early = source.IsComplete ? early : offered.Count;
+                early.AddRange(source.IsComplete ? [] : [offered.Count]);
                 return Task.FromResult(true);
             },
             Ct
         );
-        Assert.Equal(isLayoutWrong ? 0 : 2, early);
+        Assert.Equal(isLayoutWrong ? [] : [1, 2], early);
         Assert.Equal(result.Tracks[0].Segments.Take(16).Select(segment => segment.File), offered);
     }
 

@@ -157,12 +157,18 @@ public static class HlsChecks
     }
 
     /// <summary>
-    /// Checks that each segment has one key frame, an IDR at its start, and starts exactly where the previous durations end.
+    /// Checks that each segment has one key frame, an IDR at its start, and starts exactly where the previous durations end. The first
+    /// segment of an opening has another one exactly in its middle (ADR 34).
     /// </summary>
     private static List<(double Start, int Frames)> Boundaries(HlsTrack rendition, List<(double Time, bool IsKey)> frames)
     {
         Assert.All(rendition.Segments, segment => Assert.Equal(5, FirstSlice(segment.Content)));
         var keys = Enumerable.Range(0, frames.Count).Where(i => frames[i].IsKey).ToList();
+        if (keys.Count > rendition.Segments.Count && keys is [0, var middle, var second, _, _, _, ..] && middle == second / 2)
+        {
+            keys.RemoveAt(1);
+        }
+
         Assert.Equal((0, rendition.Segments.Count), (keys[0], keys.Count));
         List<(double Start, int Frames)> found =
         [
