@@ -155,6 +155,6 @@ internal sealed class LiveEndpoints(
     private Caching CachingOf(LiveView view)
     {
         var second = time.GetUtcNow().ToUnixTimeSeconds();
-        return view.Stream.HeldUntil?.ToUnixTimeSeconds() > second ? _playlist with { GatewaySeconds = $"@{second}" } : _playlist;
+        return view.IsHeldThrough(second) ? _playlist with { GatewaySeconds = $"@{second}" } : _playlist;
     }
 }

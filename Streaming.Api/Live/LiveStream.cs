@@ -97,8 +97,8 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
             );
         if (
             PollRate.IsHigh
-            && last is { NotReady: null, Stream: { HasEnded: false, Entitlement: null, Private: null } stream }
-            && (stream.HeldUntil is null || stream.HeldUntil <= reading.Time.GetUtcNow())
+            && last is { NotReady: null, Stream: { HasEnded: false, Entitlement: null, Private: null } }
+            && !last.IsHeldThrough(reading.Time.GetUtcNow().ToUnixTimeSeconds())
         )
         {
             await TryHoldAsync(ct);

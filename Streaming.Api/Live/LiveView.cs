@@ -43,6 +43,9 @@ internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, Live
     /// <summary>The approximate memory in bytes, with all playlists rendered.</summary>
     public long Weight { get; } = timeline.Kept.Sum(segment => (long)segment.Files.Length) * BytesPerFile;
 
+    /// <summary>Whether no replica shows a newer playlist before the end of this second, which is a Unix time.</summary>
+    public bool IsHeldThrough(long second) => stream.HeldUntil?.ToUnixTimeSeconds() > second;
+
     /// <returns>Null if the grant allows no track.</returns>
     public ServedText? Multivariant(PlaybackGrant? grant) =>
         grant is null ? _multivariant.Value

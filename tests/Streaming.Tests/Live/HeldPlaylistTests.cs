@@ -72,6 +72,26 @@ public sealed class HeldPlaylistTests(LiveStack stack) : IClassFixture<LiveStack
         Assert.Equal((1, true, "0"), await PollAsync(broadcast));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_hold_is_renewed_before_its_end_only_if_it_hides_no_segment(bool hasNewSegment)
+    {
+        var broadcast = await BeginAsync();
+        await (hasNewSegment ? broadcast.AddAsync(2) : Task.CompletedTask);
+        // One transaction, in which now() stands still.
+        await stack.Store.ExecuteAsync(
+            $"""
+            update live_sessions set held_sequence = 0, held_until = now() + interval '1 microsecond' where stream_id = '{broadcast.Id}';
+            select hold_playlists('{broadcast.Id}');
+            """
+        );
+        const string IsRenewed =
+            "select held_sequence = 0 and extract(microseconds from held_until)::int % 1000000 = 50000 from live_sessions";
+        Assert.Equal(!hasNewSegment, await stack.Store.ScalarAsync<bool>($"{IsRenewed} where stream_id = $1", broadcast.Id));
+        Assert.Equal(0, await stack.Store.ScalarAsync<long>("select held_sequence from live_sessions where stream_id = $1", broadcast.Id));
+    }
+
     [Fact]
     public async Task A_playlist_with_an_entitlement_is_not_cached_even_during_a_hold()
     {
