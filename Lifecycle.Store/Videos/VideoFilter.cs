@@ -69,3 +69,6 @@ public sealed record VideoPosition(Guid Id, string? Key)
 }
 
 public sealed record ListedVideo(VideoDetails Video, VideoPosition Position);
+
+/// <param name="Total">The number of videos in the whole list, if the search for this page has counted them.</param>
+public sealed record FoundVideos(IReadOnlyList<ListedVideo> Videos, long? Total);

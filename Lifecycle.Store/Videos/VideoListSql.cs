@@ -10,7 +10,7 @@ internal sealed class VideoListSql
     private const int Window = 10_000;
 
     /// <summary>Matches that are ranked by relevance: the newest.</summary>
-    private const int MaxRanked = 1000;
+    public const int MaxRanked = 1000;
 
     private readonly List<object?> _parameters = [];
     private readonly VideoFilter _filter;
@@ -45,6 +45,10 @@ internal sealed class VideoListSql
 
     public object?[] Parameters => [.. _parameters];
 
+    /// <summary>Whether the filter has conditions that the words do not contain. They need the row of each video.</summary>
+    public bool IsNarrowed =>
+        _filter.States.Length < VideoLifecycle.VisibleNames.Length || (_filter.CreatedAfter ?? _filter.CreatedBefore) is not null;
+
     /// <summary>The column by which the list is ordered before the id.</summary>
     private string? Column =>
         _filter.Order switch
@@ -55,12 +59,16 @@ internal sealed class VideoListSql
             _ => null,
         };
 
+    private string Key => Column is null ? "null::text" : $"s.{Column}";
+
     private bool IsAscending => _filter.Order is VideoOrder.Oldest or VideoOrder.Title;
 
     /// <summary>The query, which is evaluated once for the statement instead of once for each row.</summary>
     private string Words => $"(select {_query})";
 
-    /// <summary>Selects a page of videos. Two columns follow: the key that they are ordered by, and the number of ranked matches.</summary>
+    /// <summary>
+    /// Selects a page of videos. Two columns follow: the key that they are ordered by, and the number of ranked or sorted matches.
+    /// </summary>
     /// <param name="isIndexed">Whether to look in the index of words, instead of in the next videos.</param>
     public string Page(VideoPosition? after, int most, bool isIndexed)
     {
@@ -68,16 +76,13 @@ internal sealed class VideoListSql
         {
             (true, VideoOrder.Relevance) => (
                 $"({Ranked(isIndexed ? Indexed() : Next(null))}) s join videos v on v.id = s.video_id",
-                "s.rank",
+                Key,
                 "s.matches"
             ),
-            (true, _) => (
-                $"({(isIndexed ? Indexed() : Next(after))}) s join videos v on v.id = s.video_id and s.words @@ {Words}",
-                Column is null ? "null::text" : $"s.{Column}",
-                "0::bigint"
-            ),
-            (_, VideoOrder.Newest or VideoOrder.Oldest) => ("videos v", "null::text", "0::bigint"),
-            _ => ($"video_order s join videos v on v.id = s.video_id and {OwnerOf("s")}", $"s.{Column}", "0::bigint"),
+            (true, _) when isIndexed => ($"({Sorted()}) s join videos v on v.id = s.video_id", Key, "s.matches"),
+            (true, _) => ($"({Next(after)}) s join videos v on v.id = s.video_id and s.words @@ {Words}", Key, "0::bigint"),
+            (_, VideoOrder.Newest or VideoOrder.Oldest) => ("videos v", Key, "0::bigint"),
+            _ => ($"video_order s join videos v on v.id = s.video_id and {OwnerOf("s")}", Key, "0::bigint"),
         };
         return $"""
             with page as materialized (
@@ -119,12 +124,15 @@ internal sealed class VideoListSql
         return Column is null or "rank" ? found : $"select i.*, o.{Column} from ({found}) i join video_order o on o.video_id = i.video_id";
     }
 
+    /// <summary>Sorts the matches before their videos are read, so that only those of the page are.</summary>
+    private string Sorted() =>
+        $"select m.video_id{(Column is null ? "" : $", m.{Column}")}, count(*) over () as matches from ({Indexed()}) m "
+        + $"order by {Order("m", "m.video_id")}";
+
     private string Ranked(string videos)
     {
-        // What the words do not contain must be compared before the newest matches are chosen. Without such a filter, it need not be read.
-        var isNarrowed =
-            _filter.States.Length < VideoLifecycle.VisibleNames.Length || (_filter.CreatedAfter ?? _filter.CreatedBefore) is not null;
-        var source = isNarrowed ? $"({videos}) r join videos v on v.id = r.video_id and {Conditions()}" : $"({videos}) r";
+        // The other conditions must be compared before the newest matches are chosen.
+        var source = IsNarrowed ? $"({videos}) r join videos v on v.id = r.video_id and {Conditions()}" : $"({videos}) r";
         return $"""
             select video_id, ts_rank(words, (select {_search})) as rank, count(*) over () as matches from (
                 select r.video_id, r.words from {source} where r.words @@ {Words} order by r.video_id desc limit {MaxRanked}) m

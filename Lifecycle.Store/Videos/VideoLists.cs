@@ -20,12 +20,12 @@ public sealed class VideoLists(LifecycleDatabase database)
     /// <summary>Estimates from which the videos are not counted, because there are certainly more than <see cref="MaxCounted"/>.</summary>
     private const int MinUncounted = 5 * MaxCounted;
 
-    public async Task<IReadOnlyList<ListedVideo>> ListAsync(VideoFilter filter, VideoPosition? after, int most, CancellationToken ct)
+    public async Task<FoundVideos> ListAsync(VideoFilter filter, VideoPosition? after, int most, CancellationToken ct)
     {
         var isRare = filter.UsesWords && await EstimateAsync(filter, ct) <= MaxRare;
-        var (videos, matches) = await ReadAsync(filter, after, most, isRare, ct);
-        var suffices = isRare || !filter.UsesWords || (filter.Order == VideoOrder.Relevance ? matches >= MinRanked : videos.Count == most);
-        return suffices ? videos : (await ReadAsync(filter, after, most, isIndexed: true, ct)).Videos;
+        var (page, matches) = await ReadAsync(filter, after, most, isRare, ct);
+        var isFull = filter.Order == VideoOrder.Relevance ? matches >= MinRanked : page.Videos.Count == most;
+        return isRare || !filter.UsesWords || isFull ? page : (await ReadAsync(filter, after, most, isIndexed: true, ct)).Page;
     }
 
     /// <returns>The number of videos; above 1,000 an estimate.</returns>
@@ -50,7 +50,7 @@ public sealed class VideoLists(LifecycleDatabase database)
         return (long)plan.RootElement[0].GetProperty("Plan").GetProperty("Plan Rows").GetDouble();
     }
 
-    private async Task<(IReadOnlyList<ListedVideo> Videos, long Matches)> ReadAsync(
+    private async Task<(FoundVideos Page, long Matches)> ReadAsync(
         VideoFilter filter,
         VideoPosition? after,
         int most,
@@ -69,6 +69,8 @@ public sealed class VideoLists(LifecycleDatabase database)
                 ),
             ct
         );
-        return ([.. rows.Select(row => row.Listed)], rows.Count > 0 ? rows[0].Matches : 0);
+        var matches = rows.Count > 0 ? rows[0].Matches : 0;
+        var hasAll = isIndexed && !sql.IsNarrowed && (filter.Order != VideoOrder.Relevance || matches < VideoListSql.MaxRanked);
+        return (new([.. rows.Select(row => row.Listed)], hasAll && matches > 0 ? matches : null), matches);
     }
 }

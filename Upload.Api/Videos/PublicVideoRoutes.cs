@@ -82,7 +82,7 @@ public static class PublicVideoRoutes
             return invalid;
         }
 
-        var (shown, next) = page.Cut(await videos.ListAsync(filter, page.After, page.Asked, ct));
+        var (shown, next) = page.Cut((await videos.ListAsync(filter, page.After, page.Asked, ct)).Videos);
         return PlainJson.Answer(
             new PublicVideosBody([.. shown.Select(video => PublicVideoBody.Of(VideoBody.Of(video, request)))], next),
             VideoJson.Default.PublicVideosBody

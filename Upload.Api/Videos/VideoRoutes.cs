@@ -226,7 +226,8 @@ public static class VideoRoutes
             return invalid;
         }
 
-        var (shown, next) = page.Cut(await videos.ListAsync(filter, page.After, page.Asked, ct));
+        var found = await videos.ListAsync(filter, page.After, page.Asked, ct);
+        var (shown, next) = page.Cut(found.Videos);
         var queries = await tokens.SignAsync(caller, shown, ct);
         request.HttpContext.Response.Headers.CacheControl = "no-store"; // because of the tokens
         return PlainJson.Answer(
@@ -246,7 +247,7 @@ public static class VideoRoutes
                 Total =
                     page is { After: null, Order: not VideoOrder.Relevance } && next is null
                         ? shown.Count
-                        : await videos.CountAsync(filter, ct),
+                        : found.Total ?? await videos.CountAsync(filter, ct),
             },
             VideoJson.Default.VideosBody
         );

@@ -159,6 +159,24 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
             old
         );
         Assert.Equal(["The old sea"], Titles(await ListAsync("q=sea&sort=relevance&created_before=2021-01-01T00:00:00Z")));
+        Assert.InRange((await ListAsync("q=sea&sort=relevance")).GetProperty("total").GetInt32(), 1001, 3000);
+    }
+
+    [Theory]
+    [InlineData("relevance")]
+    [InlineData("title")]
+    [InlineData("-created_at")]
+    public async Task The_total_of_a_search_counts_only_videos_that_meet_all_conditions(string sort)
+    {
+        await _store.ExecuteAsync("update videos set created_at = '2020-01-01' where id = $1", await VideoAsync("old sea.mp4", "{}"));
+        foreach (var name in (string[])["deep sea.mp4", "blue sea.mp4", "land.mp4"])
+        {
+            await VideoAsync(name, "{}");
+        }
+
+        Assert.Equal((3, 2), (await TotalAsync(""), await TotalAsync("&created_after=2021-01-01T00:00:00Z")));
+
+        async Task<int> TotalAsync(string more) => (await ListAsync($"q=sea&limit=1&sort={sort}{more}")).GetProperty("total").GetInt32();
     }
 
     [Theory]
