@@ -25,6 +25,7 @@ grant select, delete on upload_sessions, upload_parts to processing_worker;
 grant update (idempotency_key) on upload_sessions to processing_worker;
 grant select, insert, update, delete on video_order, video_words to processing_worker;
 grant select on restorable_videos to processing_worker;
+grant select, delete on missing_copies to processing_worker;
 
 -- What a change of a video, job or stream tells the owner's webhooks; their addresses' secrets stay unread.
 grant select (id, owner_id, events, is_active), update (id) on webhooks to live_api, processing_worker;

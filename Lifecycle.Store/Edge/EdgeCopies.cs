@@ -101,6 +101,7 @@ public sealed class EdgeCopies(LifecycleDatabase database)
                 await PlaceAsync(transaction, video, ct);
             }
 
+            await transaction.Connection.ExecuteAsync("delete from missing_copies where video_id = $1", [videoId], ct);
             await transaction.CommitAsync(ct);
         }
     }
@@ -172,8 +173,7 @@ public sealed class EdgeCopies(LifecycleDatabase database)
             select e.video_id from edge_copies e join videos v on v.id = e.video_id join jobs j on j.id = e.id
             where e.is_suspect and e.is_wanted and (v.state <> 'READY' or v.version <> j.version or v.visibility = 'private')
             union
-            select v.id from videos v where v.edge and v.state = 'READY' and v.visibility <> 'private'
-                and not exists (select from edge_copies e where e.video_id = v.id and e.is_wanted)
+            select video_id from missing_copies
             union
             select v.id from video_views w join videos v on v.id = w.video_id
             where w.count >= $1 and v.edge is null and v.state = 'READY' and v.visibility <> 'private'

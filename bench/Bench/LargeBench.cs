@@ -86,7 +86,6 @@ internal static class LargeBench
         NpgsqlConnectionStringBuilder patient = new(await platform.ConnectionStringAsync("videodb", ct)) { CommandTimeout = 0 };
         await using var database = NpgsqlDataSource.Create(patient);
         await database.ExecuteAsync(FinishedVideos.Sql(videos, historyRows: 10), [], ct);
-        await database.ExecuteAsync("update videos set edge = true where id in (select video_id from edge_copies)", [], ct);
         await database.ExecuteAsync("vacuum analyze", [], ct);
         await database.ExecuteAsync("checkpoint", [], ct);
         Session.Print($"{videos} videos added in {Stopwatch.GetElapsedTime(started).TotalSeconds:0} s");

@@ -142,6 +142,24 @@ public sealed class EdgeCopyTests(SharedStore shared) : IClassFixture<SharedStor
         Assert.Equal(new[] { first, task.JobId }.Order(), (await Copies.ListUnwantedAsync(Batch, Ct)).Order());
     }
 
+    [Theory]
+    [InlineData("delete from edge_copies where video_id = $1")] // as after a restore from a backup
+    [InlineData("update edge_copies set is_wanted = false where video_id = $1")]
+    [InlineData("update videos set visibility = 'private' where id = $1", "update videos set visibility = 'public' where id = $1")]
+    public async Task A_wanted_copy_is_placed_again_however_it_was_lost_and_then_no_longer_looked_for(params string[] changes)
+    {
+        var video = await _store.ReadyAsync();
+        var first = await PlacedAsync(video);
+        foreach (var change in changes)
+        {
+            await _store.ExecuteAsync(change, video);
+            await Copies.ReconcileAsync(null, Batch, Ct);
+            Assert.Equal(0, await _store.ScalarAsync<long>("select count(*) from missing_copies"));
+        }
+
+        Assert.NotEqual(first, (await _store.ClaimAsync()).JobId);
+    }
+
     [Fact]
     public async Task A_copy_that_was_deleted_at_the_chunk_store_is_placed_anew()
     {
