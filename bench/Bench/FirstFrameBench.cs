@@ -31,7 +31,7 @@ internal static class FirstFrameBench
         List<double> products = [],
             raws = [],
             ready = [];
-        while (session.Another(products.Count, session.Quick ? 1 : 7))
+        while (products.Count < (session.Quick ? 1 : 3))
         {
             var (product, raw, whole) = await PairAsync();
             products.Add(product);
