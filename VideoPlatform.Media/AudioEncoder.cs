@@ -19,7 +19,10 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
     /// <summary>The encoder looks two frames ahead. With this much more sound, the opening has its final bytes.</summary>
     private const double OpeningMarginSeconds = 0.5;
 
-    /// <summary>Leaves most of the cores to the picture's first segment, which needs several times as long as the sound's.</summary>
+    /// <summary>
+    /// Leaves most of the cores to the picture's first segment, which needs several times as long as the sound's. It lasts for the whole
+    /// track, because an unprivileged process cannot raise its priority again.
+    /// </summary>
     private const int NicenessBesideOpening = FfmpegSandbox.DefaultNiceness + 5;
 
     /// <param name="source">The source, or the normalized file if the plan has one.</param>

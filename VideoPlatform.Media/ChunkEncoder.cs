@@ -78,9 +78,9 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
                         return result;
                     }
                 }
-                catch (MediaFailureException failure) when (failure.Failure.IsPermanent || !source.IsComplete)
+                catch (MediaFailureException)
                 {
-                    // Try the next way.
+                    // The last way reports a fault that remains. Memory, for example, may suffice for one process but not for two.
                 }
             }
             return null;

@@ -70,7 +70,8 @@ internal sealed class VideoListSql
     /// Selects a page of videos. Two columns follow: the key that they are ordered by, and the number of ranked or sorted matches.
     /// </summary>
     /// <param name="isIndexed">Whether to look in the index of words, instead of in the next videos.</param>
-    public string Page(VideoPosition? after, int most, bool isIndexed)
+    /// <param name="isRare">Whether the matches are few enough to sort and count all of them.</param>
+    public string Page(VideoPosition? after, int most, bool isIndexed, bool isRare)
     {
         var (source, key, matches) = (_filter.UsesWords, _filter.Order) switch
         {
@@ -79,8 +80,12 @@ internal sealed class VideoListSql
                 Key,
                 "s.matches"
             ),
-            (true, _) when isIndexed => ($"({Sorted()}) s join videos v on v.id = s.video_id", Key, "s.matches"),
-            (true, _) => ($"({Next(after)}) s join videos v on v.id = s.video_id and s.words @@ {Words}", Key, "0::bigint"),
+            (true, _) when isRare && !IsNarrowed => ($"({Sorted()}) s join videos v on v.id = s.video_id", Key, "s.matches"),
+            (true, _) => (
+                $"({(isIndexed ? Indexed() : Next(after))}) s join videos v on v.id = s.video_id and s.words @@ {Words}",
+                Key,
+                "0::bigint"
+            ),
             (_, VideoOrder.Newest or VideoOrder.Oldest) => ("videos v", Key, "0::bigint"),
             _ => ($"video_order s join videos v on v.id = s.video_id and {OwnerOf("s")}", Key, "0::bigint"),
         };

@@ -23,9 +23,9 @@ public sealed class VideoLists(LifecycleDatabase database)
     public async Task<FoundVideos> ListAsync(VideoFilter filter, VideoPosition? after, int most, CancellationToken ct)
     {
         var isRare = filter.UsesWords && await EstimateAsync(filter, ct) <= MaxRare;
-        var (page, matches) = await ReadAsync(filter, after, most, isRare, ct);
+        var (page, matches) = await ReadAsync(filter, after, most, isIndexed: isRare, isRare, ct);
         var isFull = filter.Order == VideoOrder.Relevance ? matches >= MinRanked : page.Videos.Count == most;
-        return isRare || !filter.UsesWords || isFull ? page : (await ReadAsync(filter, after, most, isIndexed: true, ct)).Page;
+        return isRare || !filter.UsesWords || isFull ? page : (await ReadAsync(filter, after, most, isIndexed: true, isRare, ct)).Page;
     }
 
     /// <returns>The number of videos; above 1,000 an estimate.</returns>
@@ -55,12 +55,13 @@ public sealed class VideoLists(LifecycleDatabase database)
         VideoPosition? after,
         int most,
         bool isIndexed,
+        bool isRare,
         CancellationToken ct
     )
     {
         VideoListSql sql = new(filter);
         var rows = await database.Source.ListAsync(
-            sql.Page(after, most, isIndexed),
+            sql.Page(after, most, isIndexed, isRare),
             sql.Parameters,
             row =>
                 (

@@ -4,7 +4,7 @@ namespace VideoPlatform.Media.Encoders;
 
 /// <summary>
 /// Encodes a chunk: one decode, one filter graph, all renditions. Each frame belongs to exactly one chunk (trimmed by source time) and
-/// keeps its time (passthrough). Each segment starts with an IDR frame, forced there and nowhere else.
+/// keeps its time (passthrough). Each segment starts with an IDR frame, forced there.
 /// </summary>
 internal static class ChunkArguments
 {
