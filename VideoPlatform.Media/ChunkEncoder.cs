@@ -60,19 +60,11 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         // Bytes that were not fetched look like damage, and only one process can fill holes across the middle of a segment.
         async Task<ChunkResult?> TryFlawlessAsync()
         {
-            // A decoder that starts within an open group of pictures reports errors.
-            HalfPlan?[] halves = chunk.SecondHalf is { SeekSeconds: not null } second
-                ? [second, second with { SeekSeconds = null }]
-                : [chunk.SecondHalf];
-            foreach (var half in halves)
+            foreach (var processes in QuickWays(plan, chunk, path))
             {
                 try
                 {
-                    var result = await (
-                        half is null
-                            ? TryAsync(chunk.SeekSeconds, coversHoles: false)
-                            : RunAsync(plan, chunk, ChunkArguments.Halves(plan, chunk, half, path), path, scratchDir, progress, ct)
-                    );
+                    var result = await RunAsync(plan, chunk, processes, path, scratchDir, progress, ct);
                     if (result.DecoderMessages == "" && result.Frames == chunk.Frames)
                     {
                         return result;
@@ -91,6 +83,22 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
             var arguments = ChunkArguments.Build(plan, chunk, path, seekSeconds, coversHoles);
             return await RunAsync(plan, chunk, [arguments], path, scratchDir, progress, ct) with { HasHoles = coversHoles };
         }
+    }
+
+    /// <summary>Returns the ways that suffice for undamaged media, each as the arguments of its processes.</summary>
+    private static IEnumerable<IReadOnlyList<string>[]> QuickWays(MediaPlan plan, ChunkPlan chunk, string path)
+    {
+        if (chunk.SecondHalf is not { } half)
+        {
+            return
+            [
+                [ChunkArguments.Build(plan, chunk, path, chunk.SeekSeconds, coversHoles: false)],
+            ];
+        }
+
+        // A decoder that starts within an open group of pictures reports errors.
+        HalfPlan[] halves = [half, half with { SeekSeconds = null }];
+        return halves.Distinct().Select(each => ChunkArguments.Halves(plan, chunk, each, path));
     }
 
     /// <param name="processes">The arguments of one ffmpeg, or of the two that encode a half each.</param>

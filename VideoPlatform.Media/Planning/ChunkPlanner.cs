@@ -81,7 +81,7 @@ internal static class ChunkPlanner
                         segment,
                         count,
                         SeekFor(firstFrame),
-                        SeekTo(frames.Ticks[firstFrame], -SafeSeekMarginSeconds),
+                        SeekTo(VideoPlan.SecondsOf(frames.Ticks[firstFrame]) - SafeSeekMarginSeconds),
                         frameCount,
                         Math.Round(frameCount * (PixelsOf(renditions) + (DecodeWeight * sourcePixels)) / 1e6, 1),
                         isOpening ? [] : [.. tiles.Where(tile => tile >= start && tile < next)],
@@ -104,17 +104,17 @@ internal static class ChunkPlanner
             new(new(frames.Ticks[frame] - originTicks, frames.CutBefore(frame), video.Segments[0].Frames - frame), SeekFor(frame));
 
         // With the margin, a chunk that begins at a key frame would decode the whole group of pictures before it.
-        double? SeekFor(int frame) =>
-            frames.KeyFrameFor(frames.Ticks[frame]) is { } key
-            && VideoPlan.SecondsOf(frames.Ticks[frame] - key) < SeekMarginSeconds + RoundingSeconds
-                ? SeekTo(key, RoundingSeconds)
-                : SeekTo(frames.Ticks[frame], -SeekMarginSeconds);
+        double? SeekFor(int frame)
+        {
+            var early = VideoPlan.SecondsOf(frames.Ticks[frame]) - SeekMarginSeconds;
+            var key = frames.KeyFrameFor(frames.Ticks[frame]);
+            return SeekTo(key is null ? early : Math.Max(early, VideoPlan.SecondsOf(key.Value) + RoundingSeconds));
+        }
 
         // A demuxer can fail to find anything before the first frame.
-        double? SeekTo(long ticks, double offsetSeconds) =>
-            VideoPlan.SecondsOf(ticks) - startSeconds + offsetSeconds is var seconds
-            && seconds > Math.Max(SeekMarginSeconds, VideoPlan.SecondsOf(frames.First) - startSeconds)
-                ? Math.Round(seconds, 3)
+        double? SeekTo(double seconds) =>
+            seconds > Math.Max(startSeconds + SeekMarginSeconds, VideoPlan.SecondsOf(frames.First))
+                ? Math.Round(seconds - startSeconds, 3)
                 : null;
     }
 

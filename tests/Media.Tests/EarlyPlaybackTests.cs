@@ -1,8 +1,10 @@
 using System.Globalization;
 using Lifecycle.Contracts.Media;
+using Microsoft.Extensions.Logging.Abstractions;
 using Streaming.Api.Playlists;
 using VideoPlatform.Media;
 using VideoPlatform.Media.Encoders;
+using VideoPlatform.Media.Ffmpeg;
 using static Media.Tests.TestCatalogues;
 
 namespace Media.Tests;
@@ -65,6 +67,21 @@ public sealed class EarlyPlaybackTests
         var position = int.Parse((await Tool.ProbeAsync(source, "v:0", "packet=pos"))[10].Split(',')[0], CultureInfo.InvariantCulture);
         content.AsSpan(position, 16).Fill(0xff);
         var (_, path) = await FirstSegmentAsync(plan, await Sources.WriteAsync(content, "mp4"));
+        Assert.Equal([0], await KeyFramesAsync(path));
+    }
+
+    [Fact]
+    public async Task One_process_encodes_the_first_segment_if_those_of_its_halves_are_killed()
+    {
+        var program = Path.Combine(Directory.CreateDirectory(Path.Combine(Sources.NewFolder("killed"), "bin")).FullName, "ffmpeg");
+        await File.WriteAllTextAsync(program, "#!/bin/sh\ncase $* in *rc_init_occupancy*) kill -9 $$; esac\nexec ffmpeg \"$@\"\n", Ct);
+        File.SetUnixFileMode(program, (UnixFileMode)0b111_101_101);
+        using FfmpegRunner ffmpeg = new(TimeProvider.System, new(program, "ffprobe"), NullLogger<FfmpegRunner>.Instance);
+        var source = await ClipAsync();
+        var plan = await PlanAsync(source, _settings);
+        Assert.NotNull(plan.Chunks[0].SecondHalf);
+        var (segment, path) = await FirstSegmentAsync(plan, source, ffmpeg);
+        Assert.Equal(plan.Chunks[0].Frames, segment.Samples);
         Assert.Equal([0], await KeyFramesAsync(path));
     }
 
@@ -209,10 +226,16 @@ public sealed class EarlyPlaybackTests
     }
 
     /// <returns>The segment, and a file that has it after its initialization segment.</returns>
-    private static async Task<(SegmentPart Segment, string Path)> FirstSegmentAsync(MediaPlan plan, string source)
+    private static async Task<(SegmentPart Segment, string Path)> FirstSegmentAsync(
+        MediaPlan plan,
+        string source,
+        FfmpegRunner? ffmpeg = null
+    )
     {
         var folder = Sources.NewFolder("first");
-        var track = Assert.Single((await new ChunkEncoder(Pipeline.Ffmpeg).EncodeAsync(plan, 0, new(source), folder, null, Ct)).Renditions);
+        var track = Assert.Single(
+            (await new ChunkEncoder(ffmpeg ?? Pipeline.Ffmpeg).EncodeAsync(plan, 0, new(source), folder, null, Ct)).Renditions
+        );
         byte[] content = [.. track.Files.SelectMany(file => File.ReadAllBytes(file.PathIn(folder)))];
         return (Assert.Single(track.Segments), await Sources.WriteAsync(content, "mp4"));
     }

@@ -105,7 +105,7 @@ public static class HlsChecks
             }
             CheckFrameRate(sourceTimes, double.Parse(rendition.Attributes["FRAME-RATE"], CultureInfo.InvariantCulture));
 
-            var here = Boundaries(rendition, frames);
+            var here = Boundaries(rendition, frames, mayBeHalved: rendition == OpeningOf(video));
             Assert.Equal(boundaries ??= here, here);
         }
 
@@ -160,11 +160,16 @@ public static class HlsChecks
     /// Checks that each segment has one key frame, an IDR at its start, and starts exactly where the previous durations end. The first
     /// segment of an opening has another one exactly in its middle (ADR 34).
     /// </summary>
-    private static List<(double Start, int Frames)> Boundaries(HlsTrack rendition, List<(double Time, bool IsKey)> frames)
+    private static List<(double Start, int Frames)> Boundaries(HlsTrack rendition, List<(double Time, bool IsKey)> frames, bool mayBeHalved)
     {
         Assert.All(rendition.Segments, segment => Assert.Equal(5, FirstSlice(segment.Content)));
         var keys = Enumerable.Range(0, frames.Count).Where(i => frames[i].IsKey).ToList();
-        if (keys.Count > rendition.Segments.Count && keys is [0, var middle, var second, _, _, _, ..] && middle == second / 2)
+        if (
+            mayBeHalved
+            && keys.Count > rendition.Segments.Count
+            && keys is [0, var middle, var second, _, _, _, ..]
+            && middle == second / 2
+        )
         {
             keys.RemoveAt(1);
         }
@@ -184,6 +189,15 @@ public static class HlsChecks
         }
 
         return found;
+    }
+
+    /// <summary>Returns the rendition that an opening would have: of several, the smallest from 360p up, or else the largest.</summary>
+    private static HlsTrack? OpeningOf(HlsVideo video)
+    {
+        var renditions = video.Video.OrderBy(ShortSide).ToList();
+        return renditions.Count > 1 ? renditions.Find(rendition => ShortSide(rendition) >= 360) ?? renditions[^1] : null;
+
+        static int ShortSide(HlsTrack rendition) => Size(rendition.Attributes["RESOLUTION"].Replace('x', ',')).Short;
     }
 
     private static void CheckStream(HlsTrack rendition, (int Long, int Short) source, string[] fields)
