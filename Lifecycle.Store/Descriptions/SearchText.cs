@@ -141,6 +141,9 @@ public static partial class SearchText
 /// <param name="Beginning">The last of them, if longer words that begin with it are found too.</param>
 public sealed record SearchQuery(string Text, IReadOnlySet<string> Words, string? Beginning)
 {
+    /// <summary>Returns the query that does not find longer words.</summary>
+    public SearchQuery WithWholeWords() => new(Text.Replace("':*", "'"), Words, null);
+
     public bool Finds(string word) =>
         Words.Contains(word) || (Beginning is not null && word.StartsWith(Beginning, StringComparison.Ordinal));
 }

@@ -33,6 +33,7 @@ public sealed class VideoIndex(LifecycleDatabase database)
             ct
         );
         string[] titles = [.. videos.Select(video => video.Fields.TitleOr(video.FileName))];
+        // Only the previous version, which can run beside this one, searches by the owner's mark.
         await connection.ExecuteAsync(
             """
             with kept as materialized (

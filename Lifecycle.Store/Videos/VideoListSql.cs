@@ -1,5 +1,18 @@
 namespace Lifecycle.Store.Videos;
 
+/// <summary>Where a search looks for its words.</summary>
+internal enum WordLookup
+{
+    /// <summary>In the next videos in the list's order, which finds a frequent word soonest.</summary>
+    NextVideos,
+
+    /// <summary>In the index of words.</summary>
+    Index,
+
+    /// <summary>In the index, where the matches are few enough to sort and count all of them.</summary>
+    FewInIndex,
+}
+
 /// <summary>
 /// Writes the statements of <see cref="VideoLists"/>. All values are parameters, except the owner's id: so the statements of each account
 /// have their own plans. A plan that is good for a large account can read all of that account's rows to find those of a small one.
@@ -8,6 +21,9 @@ internal sealed class VideoListSql
 {
     /// <summary>Videos whose words are compared one by one. This takes 4 ms.</summary>
     private const int Window = 10_000;
+
+    /// <summary>Videos that show how frequent the words are.</summary>
+    public const int Sampled = 1000;
 
     /// <summary>Matches that are ranked by relevance: the newest.</summary>
     public const int MaxRanked = 1000;
@@ -28,9 +44,9 @@ internal sealed class VideoListSql
             return;
         }
 
+        // The owner's mark is left out: for a rare word, the index would read that of every video of a large account.
         IEnumerable<string> marks =
         [
-            .. filter.OwnerId is { } owner ? (string[])[$"@{owner}"] : [],
             .. filter.Visibility is { } visibility ? (string[])[$"+{visibility}"] : [],
             .. filter.Tags.Select(tag => $"#{tag}"),
         ];
@@ -69,20 +85,23 @@ internal sealed class VideoListSql
     /// <summary>
     /// Selects a page of videos. Two columns follow: the key that they are ordered by, and the number of ranked or sorted matches.
     /// </summary>
-    /// <param name="isIndexed">Whether to look in the index of words, instead of in the next videos.</param>
-    /// <param name="isRare">Whether the matches are few enough to sort and count all of them.</param>
-    public string Page(VideoPosition? after, int most, bool isIndexed, bool isRare)
+    public string Page(VideoPosition? after, int most, WordLookup lookup)
     {
+        var isIndexed = lookup != WordLookup.NextVideos;
         var (source, key, matches) = (_filter.UsesWords, _filter.Order) switch
         {
             (true, VideoOrder.Relevance) => (
-                $"({Ranked(isIndexed ? Indexed() : Next(null))}) s join videos v on v.id = s.video_id",
+                $"({Ranked(isIndexed ? Indexed() : Next(null, Window))}) s join videos v on v.id = s.video_id",
                 Key,
                 "s.matches"
             ),
-            (true, _) when isRare && !IsNarrowed => ($"({Sorted()}) s join videos v on v.id = s.video_id", Key, "s.matches"),
+            (true, _) when lookup == WordLookup.FewInIndex && !IsNarrowed => (
+                $"({Sorted()}) s join videos v on v.id = s.video_id",
+                Key,
+                "s.matches"
+            ),
             (true, _) => (
-                $"({(isIndexed ? Indexed() : Next(after))}) s join videos v on v.id = s.video_id and s.words @@ {Words}",
+                $"({(isIndexed ? Indexed() : Next(after, Window))}) s join videos v on v.id = s.video_id and s.words @@ {Words}",
                 Key,
                 "0::bigint"
             ),
@@ -98,6 +117,10 @@ internal sealed class VideoListSql
             """;
     }
 
+    /// <summary>Counts the next videos in the list's order, at most <see cref="Sampled"/>, and the matches among them.</summary>
+    public string Sample(VideoPosition? after) =>
+        $"select count(*), count(*) filter (where words @@ {Words}) from ({Next(after, Sampled)}) sampled";
+
     /// <summary>Counts the videos, but at most <paramref name="most"/>.</summary>
     public string Count(int most) =>
         $"select count(*) from (select from {Unordered(Words)} where {Conditions()} limit {Value((long)most)}) counted";
@@ -105,29 +128,29 @@ internal sealed class VideoListSql
     /// <summary>Lets Postgres estimate the number of videos from its statistics.</summary>
     public string Estimate() => $"explain (format json) select from {Unordered(_query)} where {Conditions()}";
 
-    private string Unordered(string words) =>
-        _filter.UsesWords
-            ? $"(select video_id from video_words where words @@ ({words}) offset 0) s join videos v on v.id = s.video_id"
-            : "videos v";
+    private string Unordered(string words) => _filter.UsesWords ? $"({Matching(words)}) s join videos v on v.id = s.video_id" : "videos v";
 
     /// <summary>The next videos in the list's order, with their words.</summary>
-    private string Next(VideoPosition? after) =>
+    private string Next(VideoPosition? after, int most) =>
         Column is null or "rank"
             ? $"""
                 select w.video_id, w.words from video_words w where {OwnerOf("w")} and {After(after, "w", "w.video_id")}
-                order by {(IsAscending ? "w.video_id" : "w.video_id desc")} limit {Window}
+                order by {(IsAscending ? "w.video_id" : "w.video_id desc")} limit {most}
                 """
             : $"""
                 select o.video_id, o.{Column}, w.words from video_order o join video_words w on w.video_id = o.video_id
-                where {OwnerOf("o")} and {After(after, "o", "o.video_id")} order by {Order("o", "o.video_id")} limit {Window}
+                where {OwnerOf("o")} and {After(after, "o", "o.video_id")} order by {Order("o", "o.video_id")} limit {most}
                 """;
 
     /// <summary>All videos that match, found in the index. The offset keeps the planner from reading the videos in order instead.</summary>
-    private string Indexed()
-    {
-        var found = $"select video_id, words from video_words where words @@ {Words} offset 0";
-        return Column is null or "rank" ? found : $"select i.*, o.{Column} from ({found}) i join video_order o on o.video_id = i.video_id";
-    }
+    private string Matching(string words) =>
+        $"select w.video_id, w.words from video_words w where w.words @@ ({words}) and {OwnerOf("w")} offset 0";
+
+    /// <summary>The same, with the column by which they are ordered.</summary>
+    private string Indexed() =>
+        Column is null or "rank"
+            ? Matching(Words)
+            : $"select i.*, o.{Column} from ({Matching(Words)}) i join video_order o on o.video_id = i.video_id";
 
     /// <summary>Sorts the matches before their videos are read, so that only those of the page are.</summary>
     private string Sorted() =>

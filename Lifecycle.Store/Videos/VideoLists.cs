@@ -6,8 +6,8 @@ namespace Lifecycle.Store.Videos;
 /// </summary>
 public sealed class VideoLists(LifecycleDatabase database)
 {
-    /// <summary>Estimated matches up to which a search uses the index of words first.</summary>
-    private const int MaxRare = 2000;
+    /// <summary>Matches among the sampled videos up to which a search uses the index of words first.</summary>
+    private const int MaxRare = 2;
 
     /// <summary>
     /// Matches among the newest videos that suffice for a list by relevance. Otherwise the index of words finds all matches.
@@ -22,16 +22,38 @@ public sealed class VideoLists(LifecycleDatabase database)
 
     public async Task<FoundVideos> ListAsync(VideoFilter filter, VideoPosition? after, int most, CancellationToken ct)
     {
-        var isRare = filter.UsesWords && await EstimateAsync(filter, ct) <= MaxRare;
-        var (page, matches) = await ReadAsync(filter, after, most, isIndexed: isRare, isRare, ct);
+        if (!filter.UsesWords)
+        {
+            return (await PageAsync(WordLookup.NextVideos)).Page;
+        }
+
+        VideoListSql sql = new(filter);
+        var start = filter.Order == VideoOrder.Relevance ? null : after; // every page ranks the same videos
+        var (sampled, found) = (
+            await database.Source.ListAsync(sql.Sample(start), sql.Parameters, row => (row.GetInt64(0), row.GetInt64(1)), ct)
+        ).Single();
+        if (sampled < VideoListSql.Sampled) // no other videos follow
+        {
+            return (await PageAsync(WordLookup.NextVideos)).Page with { Total = start is null && !sql.IsNarrowed ? found : null };
+        }
+
+        if (found <= MaxRare)
+        {
+            return (await PageAsync(WordLookup.FewInIndex)).Page;
+        }
+
+        var (page, matches) = await PageAsync(WordLookup.NextVideos);
         var isFull = filter.Order == VideoOrder.Relevance ? matches >= MinRanked : page.Videos.Count == most;
-        return isRare || !filter.UsesWords || isFull ? page : (await ReadAsync(filter, after, most, isIndexed: true, isRare, ct)).Page;
+        return isFull ? page : (await PageAsync(WordLookup.Index)).Page;
+
+        Task<(FoundVideos Page, long Matches)> PageAsync(WordLookup lookup) => ReadAsync(filter, after, most, lookup, ct);
     }
 
     /// <returns>The number of videos; above 1,000 an estimate.</returns>
     public async Task<long> CountAsync(VideoFilter filter, CancellationToken ct)
     {
-        var estimated = await EstimateAsync(filter, ct);
+        // For the beginning of a word, however rare, Postgres can estimate 2 % of all videos.
+        var estimated = await EstimateAsync(filter with { Search = filter.Search?.WithWholeWords() }, ct);
         if (estimated >= MinUncounted)
         {
             return estimated;
@@ -39,7 +61,7 @@ public sealed class VideoLists(LifecycleDatabase database)
 
         VideoListSql sql = new(filter);
         var counted = await database.Source.ScalarAsync<long>(sql.Count(MaxCounted + 1), sql.Parameters, ct);
-        return counted > MaxCounted ? Math.Max(estimated, counted) : counted;
+        return counted > MaxCounted ? Math.Max(filter.Search is null ? estimated : await EstimateAsync(filter, ct), counted) : counted;
     }
 
     /// <summary>Returns the planner's estimate. It takes less than a millisecond, and reads no videos.</summary>
@@ -54,14 +76,13 @@ public sealed class VideoLists(LifecycleDatabase database)
         VideoFilter filter,
         VideoPosition? after,
         int most,
-        bool isIndexed,
-        bool isRare,
+        WordLookup lookup,
         CancellationToken ct
     )
     {
         VideoListSql sql = new(filter);
         var rows = await database.Source.ListAsync(
-            sql.Page(after, most, isIndexed, isRare),
+            sql.Page(after, most, lookup),
             sql.Parameters,
             row =>
                 (
@@ -71,7 +92,10 @@ public sealed class VideoLists(LifecycleDatabase database)
             ct
         );
         var matches = rows.Count > 0 ? rows[0].Matches : 0;
-        var hasAll = isIndexed && !sql.IsNarrowed && (filter.Order != VideoOrder.Relevance || matches < VideoListSql.MaxRanked);
+        var hasAll =
+            lookup != WordLookup.NextVideos
+            && !sql.IsNarrowed
+            && (filter.Order != VideoOrder.Relevance || matches < VideoListSql.MaxRanked);
         return (new([.. rows.Select(row => row.Listed)], hasAll && matches > 0 ? matches : null), matches);
     }
 }

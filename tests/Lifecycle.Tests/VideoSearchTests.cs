@@ -100,7 +100,7 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
         Assert.Equal("\u0002deep\u0003 sea", (await ListAsync("q=dee")).GetProperty("videos")[0].GetProperty("highlight").GetString());
     }
 
-    /// <summary>The marks of owner and visibility are part of the query, but say nothing about relevance.</summary>
+    /// <summary>The mark of the visibility is part of the query, but says nothing about relevance.</summary>
     [Fact]
     public async Task A_title_counts_more_than_a_description_that_repeats_the_word()
     {
@@ -271,6 +271,31 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
         Assert.InRange((await ListAsync("")).GetProperty("total").GetInt32(), 11_000, 13_000);
         Assert.InRange((await ListAsync("tag=all")).GetProperty("total").GetInt32(), 11_000, 13_000);
         Assert.InRange((await ListAsync("q=early")).GetProperty("total").GetInt32(), 1001, 3000);
+    }
+
+    /// <summary>Postgres estimates 2 % of all videos for the last word, which is more than the number up to which lists count.</summary>
+    [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task The_total_of_a_rare_word_is_exact_in_a_large_account()
+    {
+        await _store.ExecuteAsync(
+            """
+            with made as (
+                insert into videos (id, state, owner_id, file_name)
+                select lpad(to_hex(i), 32, '0')::uuid, 'UPLOADED', $1, case when i <= 30 then 'old' when i > 1970 then 'new' else 'all' end
+                from generate_series(1, 2000) i returning id, owner_id, file_name)
+            insert into video_words select id, owner_id, to_tsvector('simple', file_name) from made
+            """,
+            _owner
+        );
+        await _store.ExecuteAsync("analyze");
+        await _store.ExecuteAsync("update pg_class set reltuples = 4e5 where relname in ('videos', 'video_words')");
+        foreach (var query in (string[])["q=old", "q=new", "q=ne", "q=new&sort=created_at", "q=old&created_after=2020-01-01"])
+        {
+            Assert.Equal((query, 30), (query, (await ListAsync(query)).GetProperty("total").GetInt32()));
+        }
+
+        Assert.InRange((await ListAsync("q=all")).GetProperty("total").GetInt32(), 300_000, 500_000);
     }
 
     [Fact]
