@@ -27,6 +27,11 @@ internal static class RunMode
 
         builder.Configuration["DcpPublisher:WaitForResourceCleanup"] = "true"; // otherwise a quick restart finds its old servers
         builder.Configuration[StartReport.FileSetting] ??= Path.Combine(StateFolder.Of(builder), "endpoints.json"); // for scripts/backup
+        if (builder.RunsProcesses())
+        {
+            builder.Configuration["DcpPublisher:ContainerRuntime"] ??= AbsentEngine();
+        }
+
         builder.Services.AddLogging(logging =>
             logging
                 .AddFilter("Aspire.Hosting", LogLevel.Warning)
@@ -89,6 +94,17 @@ internal static class RunMode
             Directory.Delete(StateFolder.Of(builder), recursive: true);
         }
     }
+
+    /// <summary>
+    /// Returns a container engine that this machine is unlikely to have. Otherwise the orchestrator runs the engine's client every few seconds,
+    /// although no resource is a container.
+    /// </summary>
+    private static string AbsentEngine() =>
+        (Environment.GetEnvironmentVariable("PATH") ?? "")
+            .Split(Path.PathSeparator)
+            .Any(folder => File.Exists(Path.Combine(folder, "podman")))
+            ? "docker"
+            : "podman";
 
     /// <summary>Waits until the fixed ports are free, and reports a port that stays in use.</summary>
     private static async Task WaitForPortsAsync(IDistributedApplicationBuilder builder, CancellationToken ct)

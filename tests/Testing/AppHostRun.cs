@@ -59,7 +59,6 @@ public sealed class AppHostRun : IAsyncDisposable
                 $"--State:Folder={run._state.FullName}",
                 run._ports.Setting,
                 "--Containers=false",
-                $"--DcpPublisher:ContainerRuntime={AbsentEngine()}",
                 "--Report:Off=true",
                 "--Restart:MaxDelaySeconds=1",
                 "--Gateway:RequestsPerSecond=100000",
@@ -81,15 +80,6 @@ public sealed class AppHostRun : IAsyncDisposable
         run._application = await builder.BuildAsync(ct);
         return run;
     }
-
-    /// <summary>
-    /// Returns a container engine that this machine does not have. Otherwise the orchestrator runs the engine's client every two seconds,
-    /// although no resource is a container.
-    /// </summary>
-    private static string AbsentEngine() =>
-        Environment.GetEnvironmentVariable("PATH")!.Split(Path.PathSeparator).Any(folder => File.Exists(Path.Combine(folder, "podman")))
-            ? "docker"
-            : "podman";
 
     /// <summary>Returns a secret that the AppHost generated.</summary>
     public async Task<string> SecretAsync(string parameter, CancellationToken ct) =>
