@@ -26,7 +26,7 @@ internal sealed class Comparison
         }
 
         var runs = targets.Keys.ToDictionary(name => name, _ => new List<Load>(), StringComparer.Ordinal);
-        for (var done = 0; session.Another(done, session.Quick ? 2 : most); done++)
+        foreach (var done in Session.Rounds(session.Quick ? 2 : most))
         {
             foreach (var name in done % 2 == 0 ? targets.Keys : targets.Keys.Reverse())
             {

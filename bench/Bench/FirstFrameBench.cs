@@ -4,6 +4,7 @@ using System.Text.Json;
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Store.Jobs;
 using Microsoft.Extensions.DependencyInjection;
+using Testing;
 using VideoPlatform.Media;
 using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Ffmpeg;
@@ -26,12 +27,11 @@ internal static class FirstFrameBench
     {
         var source = await Sources.VideoAsync(session, Size, 60, noise: 6, ct, Bitrate);
         var platform = await session.StartAsync(new(), ct);
-        var jobs = (await platform.JoinAsync(ct)).GetRequiredService<JobStore>();
         await PairAsync(); // compiles code and fills caches
         List<double> products = [],
             raws = [],
             ready = [];
-        while (products.Count < (session.Quick ? 1 : 3))
+        foreach (var _ in Session.Rounds(session.Quick ? 1 : 7))
         {
             var (product, raw, whole) = await PairAsync();
             products.Add(product);
@@ -43,14 +43,9 @@ internal static class FirstFrameBench
         Session.Print($"  from the 201 to the first frame      {new Figures(products).Text()}");
         Session.Print($"  raw ffmpeg, the first segment        {new Figures(raws).Text()}");
         Session.Print($"  from the 201 to READY                {new Figures(ready).Text()}");
-        foreach (var minutes in session.Quick ? [] : (int[])[10, 60])
+        if (!session.Quick)
         {
-            source = await Sources.VideoAsync(session, Size, minutes * 60, noise: 6, ct, Bitrate);
-            var (video, seconds, _) = await PlayAsync(session, platform, source, ct);
-            await PrintTasksAsync(video, seconds);
-            Session.Print($"  the first frame of {minutes} minutes          {seconds:0.00}");
-            var job = (await jobs.ListAsync(null, video, null, null, 1, ct)).Single();
-            await jobs.MoveAsync(job.Id, JobTrigger.Cancelled, ct);
+            await CompareLengthsAsync(session, platform, ct);
         }
 
         Session.Print($"The ratio is the median of the pairs'; the aim is {AimFactor}.");
@@ -60,39 +55,55 @@ internal static class FirstFrameBench
         {
             var (video, seconds, accepted) = await PlayAsync(session, platform, source, ct);
             var whole = Stopwatch.GetElapsedTime(accepted, await StatusClient.ReadyAsync(platform.Gateway, video, ct)).TotalSeconds;
-            await PrintTasksAsync(video, seconds);
+            await PrintTasksAsync(platform, video, seconds, ct);
             return (seconds, await RawAsync(session, await TranscodeBench.PlanAsync(platform, video, ct), source, ct), whole);
-        }
-
-        async Task PrintTasksAsync(Guid video, double seconds)
-        {
-            var timeline = await Timeline.ReadAsync(await platform.ConnectionStringAsync("videodb", ct), video, ct);
-            var tasks = timeline.Runs.Take(3).Select(run => $"{run.Kind} {run.Start:0.00} to {run.End:0.00}");
-            Session.Print($"{string.Join(", ", tasks)}, first frame {seconds:0.00}");
         }
     }
 
-    /// <summary>Compares the time from POST to READY with an opening to the time without, on two platforms that run all the time.</summary>
+    /// <summary>Plays sources of several lengths in turn, so that a change in the machine's speed affects all of them.</summary>
+    private static async Task CompareLengthsAsync(Session session, Platform platform, CancellationToken ct)
+    {
+        var jobs = (await platform.JoinAsync(ct)).GetRequiredService<JobStore>();
+        List<(int Minutes, string Source, List<double> Seconds)> lengths = [];
+        foreach (var minutes in (int[])[1, 10, 60])
+        {
+            lengths.Add((minutes, await Sources.VideoAsync(session, Size, minutes * 60, noise: 6, ct, Bitrate), []));
+        }
+
+        foreach (var (_, source, times) in Enumerable.Repeat(lengths, 3).SelectMany(round => round))
+        {
+            var (video, seconds, _) = await PlayAsync(session, platform, source, ct);
+            times.Add(seconds);
+            await PrintTasksAsync(platform, video, seconds, ct);
+            await jobs.MoveAsync((await jobs.ListAsync(null, video, null, null, 1, ct)).Single().Id, JobTrigger.Cancelled, ct);
+            var database = await platform.ConnectionStringAsync("videodb", ct);
+            await Poll.UntilAsync(
+                () => Timeline.ReadAsync(database, video, ct),
+                timeline => timeline.Runs.All(run => run.HasEnded),
+                TimeSpan.FromMinutes(1),
+                "the end of the cancelled tasks"
+            );
+        }
+
+        foreach (var (minutes, _, times) in lengths)
+        {
+            Session.Print($"  the first frame of {minutes, 2} min            {new Figures(times).Text()}");
+        }
+    }
+
+    private static async Task PrintTasksAsync(Platform platform, Guid video, double seconds, CancellationToken ct)
+    {
+        var timeline = await Timeline.ReadAsync(await platform.ConnectionStringAsync("videodb", ct), video, ct);
+        var tasks = timeline.Runs.Take(3).Select(run => $"{run.Kind} {run.Start:0.00} to {run.End:0.00}");
+        Session.Print($"{string.Join(", ", tasks)}, first frame {seconds:0.00}");
+    }
+
+    /// <summary>Compares the time from POST to READY with an opening to the time without.</summary>
     public static async Task<double> OpeningAsync(Session session, CancellationToken ct)
     {
         var source = await Sources.VideoAsync(session, Size, 60, noise: 6, ct, Bitrate);
-        var with = await session.StartAsync(new(), ct);
-        var without = await session.StartAsync(new(HasOpening: false), ct);
-        await Task.WhenAll(Transcoding.WarmUpAsync(with, session, ct), Transcoding.WarmUpAsync(without, session, ct));
-        List<double> ratios = [];
-        while (ratios.Count < (session.Quick ? 1 : 5))
-        {
-            Dictionary<Platform, double> seconds = [];
-            foreach (var platform in ratios.Count % 2 == 0 ? [with, without] : (Platform[])[without, with])
-            {
-                seconds[platform] = (await Transcoding.RunAsync(platform, source, ct)).WallSeconds;
-            }
-
-            ratios.Add(seconds[with] / seconds[without]);
-            Session.Print($"pair {ratios.Count}: with an opening {seconds[with]:0.0} s, without {seconds[without]:0.0} s");
-        }
-
-        return new Figures(ratios).Median;
+        var (with, without) = await Transcoding.CompareAsync(session, new(), new(HasOpening: false), source, pairs: 5, ct);
+        return Transcoding.Ratio(with, without);
     }
 
     /// <summary>Uploads a video and shows its first frame as soon as its status says that it can be played.</summary>

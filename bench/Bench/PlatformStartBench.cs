@@ -14,7 +14,7 @@ internal static class PlatformStartBench
     {
         await OnceAsync(session, ct); // brings the build up to date
         List<(double Healthy, double Ended)> runs = [];
-        while (session.Another(runs.Count, session.Quick ? 1 : 3))
+        foreach (var _ in Session.Rounds(session.Quick ? 1 : 3))
         {
             runs.Add(await OnceAsync(session, ct));
         }

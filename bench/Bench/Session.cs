@@ -6,7 +6,6 @@ namespace Bench;
 public sealed class Session : IAsyncDisposable
 {
     private readonly List<Platform> _platforms = [];
-    private readonly long _started = Stopwatch.GetTimestamp();
 
     public Session(bool quick)
     {
@@ -20,8 +19,12 @@ public sealed class Session : IAsyncDisposable
 
     public string Scratch { get; }
 
-    /// <summary>Whether to measure another pair: always the first, then at most <paramref name="most"/> within the time limit.</summary>
-    public bool Another(int done, int most) => done == 0 || (done < most && Stopwatch.GetElapsedTime(_started) < TimeSpan.FromSeconds(150));
+    /// <summary>Counts rounds from 0: at most <paramref name="most"/>, and after the third only for 150 s from the first.</summary>
+    public static IEnumerable<int> Rounds(int most)
+    {
+        var started = Stopwatch.GetTimestamp();
+        return Enumerable.Range(0, most).TakeWhile(done => done < 3 || Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(150));
+    }
 
     public async Task<Platform> StartAsync(PlatformOptions options, CancellationToken ct)
     {

@@ -23,7 +23,7 @@ public static class Sources
         string bitrate = "12M"
     )
     {
-        var name = $"source-{bitrate}.mp4";
+        var name = $"source-{bitrate}-{Text(seconds)}.mp4";
         var quiet = "ffmpeg -nostdin -y -v error".Split(' ');
         await Tool.RunAsync(
             session.Scratch,

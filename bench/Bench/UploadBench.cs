@@ -36,7 +36,7 @@ internal static class UploadBench
         var spent = Spent();
         List<double> uploads = [],
             puts = [];
-        while (session.Another(uploads.Count, session.Quick ? 2 : 3))
+        foreach (var _ in Session.Rounds(session.Quick ? 2 : 3))
         {
             var started = Stopwatch.GetTimestamp();
             await platform.UploadAsync(large, ct);

@@ -43,7 +43,7 @@ internal static partial class WebhooksBench
 
         List<double> delivered = [],
             posted = [];
-        while (session.Another(delivered.Count, session.Quick ? 2 : 5))
+        foreach (var _ in Session.Rounds(session.Quick ? 2 : 5))
         {
             delivered.Add(await DeliverAsync(services, receiver, owner, events, ct));
             posted.Add(await PostAsync(receiver, ct));

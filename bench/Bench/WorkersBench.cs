@@ -6,21 +6,7 @@ internal static class WorkersBench
     public static async Task<double> RunAsync(Session session, CancellationToken ct)
     {
         var source = await Sources.VideoAsync(session, "1920x1080", session.Quick ? 12 : 60, noise: 6, ct);
-        // Both platforms run all the time. The one that is not measured is idle.
-        var two = await session.StartAsync(new(Workers: 2, Threads: 1), ct);
-        var one = await session.StartAsync(new(Workers: 1, Threads: 2), ct);
-        await Transcoding.WarmUpAsync(two, session, ct);
-        await Transcoding.WarmUpAsync(one, session, ct);
-
-        List<Transcoding> twos = [],
-            ones = [];
-        while (session.Another(twos.Count, session.Quick ? 1 : 3))
-        {
-            twos.Add(await Transcoding.RunAsync(two, source, ct));
-            ones.Add(await Transcoding.RunAsync(one, source, ct));
-            Session.Print($"pair {twos.Count}: two workers {twos[^1].WallSeconds:0.0} s, one worker {ones[^1].WallSeconds:0.0} s");
-        }
-
+        var (twos, ones) = await Transcoding.CompareAsync(session, new(Workers: 2), new(Workers: 1, Threads: 2), source, pairs: 3, ct);
         Session.Print("seconds, min / median / max            two workers, 1 thread    one worker, 2 threads");
         void Line(string what, Func<Transcoding, int, double> value) =>
             Session.Print(
@@ -34,6 +20,6 @@ internal static class WorkersBench
         Line("plan", (run, _) => run.Timeline.Plan.Seconds);
         Line("chunks and audio", (run, _) => run.Timeline.PartsEnd - run.Timeline.PartsStart);
         Line("finalize", (run, _) => run.Timeline.Finalize.Seconds);
-        return new Figures(twos.Zip(ones, (left, right) => left.WallSeconds / right.WallSeconds)).Median;
+        return Transcoding.Ratio(twos, ones);
     }
 }
