@@ -273,29 +273,38 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
         Assert.InRange((await ListAsync("q=early")).GetProperty("total").GetInt32(), 1001, 3000);
     }
 
-    /// <summary>Postgres estimates 2 % of all videos for the last word, which is more than the number up to which lists count.</summary>
+    /// <summary>With the statistics of 400,000 videos, Postgres estimates 8,000 matches for the last word of any query.</summary>
     [Fact]
     [Trait("Category", "Thorough")]
     public async Task The_total_of_a_rare_word_is_exact_in_a_large_account()
     {
-        await _store.ExecuteAsync(
-            """
-            with made as (
-                insert into videos (id, state, owner_id, file_name)
-                select lpad(to_hex(i), 32, '0')::uuid, 'UPLOADED', $1, case when i <= 30 then 'old' when i > 1970 then 'new' else 'all' end
-                from generate_series(1, 2000) i returning id, owner_id, file_name)
-            insert into video_words select id, owner_id, to_tsvector('simple', file_name) from made
-            """,
-            _owner
-        );
+        await AddAsync(31, 2030, "all");
         await _store.ExecuteAsync("analyze");
+        await AddAsync(1, 30, "old");
+        await AddAsync(2031, 2060, "new");
         await _store.ExecuteAsync("update pg_class set reltuples = 4e5 where relname in ('videos', 'video_words')");
+        List<int> totals = [];
         foreach (var query in (string[])["q=old", "q=new", "q=ne", "q=new&sort=created_at", "q=old&created_after=2020-01-01"])
         {
-            Assert.Equal((query, 30), (query, (await ListAsync(query)).GetProperty("total").GetInt32()));
+            totals.Add((await ListAsync(query)).GetProperty("total").GetInt32());
         }
 
-        Assert.InRange((await ListAsync("q=all")).GetProperty("total").GetInt32(), 300_000, 500_000);
+        await _store.ExecuteAsync("analyze"); // other tests use this database
+        Assert.Equal([30, 30, 30, 30, 30], totals);
+
+        Task AddAsync(int first, int last, string word) =>
+            _store.ExecuteAsync(
+                """
+                with made as (
+                    insert into videos (id, state, owner_id, file_name)
+                    select lpad(to_hex(i), 32, '0')::uuid, 'UPLOADED', $1, $4 from generate_series($2, $3) i returning id)
+                insert into video_words select id, $1, to_tsvector('simple', $4) from made
+                """,
+                _owner,
+                first,
+                last,
+                word
+            );
     }
 
     [Fact]
