@@ -96,8 +96,8 @@ internal static class RunMode
     }
 
     /// <summary>
-    /// Returns a container engine that this machine is unlikely to have. Otherwise the orchestrator runs the engine's client every few seconds,
-    /// although no resource is a container.
+    /// Returns a container engine that this machine is unlikely to have. Otherwise the orchestrator runs the engine's client every few
+    /// seconds, although no resource is a container.
     /// </summary>
     private static string AbsentEngine() =>
         (Environment.GetEnvironmentVariable("PATH") ?? "")
