@@ -29,9 +29,12 @@ public sealed class VideoLists(LifecycleDatabase database)
 
         VideoListSql sql = new(filter);
         var start = filter.Order == VideoOrder.Relevance ? null : after; // every page ranks the same videos
-        var (sampled, found) = (
-            await database.Source.ListAsync(sql.Sample(start), sql.Parameters, row => (row.GetInt64(0), row.GetInt64(1)), ct)
-        ).Single();
+        var (sampled, found) = await database.Source.FirstAsync(
+            sql.Sample(start),
+            sql.Parameters,
+            row => (row.GetInt64(0), row.GetInt64(1)),
+            ct
+        );
         if (sampled < VideoListSql.Sampled) // no other videos follow
         {
             return (await PageAsync(WordLookup.NextVideos)).Page with { Total = start is null && !sql.IsNarrowed ? found : null };
@@ -61,7 +64,9 @@ public sealed class VideoLists(LifecycleDatabase database)
 
         VideoListSql sql = new(filter);
         var counted = await database.Source.ScalarAsync<long>(sql.Count(MaxCounted + 1), sql.Parameters, ct);
-        return counted > MaxCounted ? Math.Max(filter.Search is null ? estimated : await EstimateAsync(filter, ct), counted) : counted;
+        return counted > MaxCounted
+            ? Math.Max(filter.Search?.Beginning is null ? estimated : await EstimateAsync(filter, ct), counted)
+            : counted;
     }
 
     /// <summary>Returns the planner's estimate. It takes less than a millisecond, and reads no videos.</summary>
