@@ -14,8 +14,9 @@ internal enum WordLookup
 }
 
 /// <summary>
-/// Writes the statements of <see cref="VideoLists"/>. All values are parameters, except the owner's id: so the statements of each account
-/// have their own plans. A plan that is good for a large account can read all of that account's rows to find those of a small one.
+/// Writes the statements of <see cref="VideoLists"/>. Texts and positions are parameters. The values on which the best plan depends are
+/// literals: owner, states, times and limits. So Postgres can keep each statement's plan, which takes longer to make than to run. A plan
+/// that is good for a large account could otherwise read all of that account's rows to find those of a small one.
 /// </summary>
 internal sealed class VideoListSql
 {
@@ -112,7 +113,7 @@ internal sealed class VideoListSql
             with page as materialized (
                 select chosen.*, row_number() over () as place from (
                     select v.id, {key} as key, {matches} as matches from {source} where {Conditions()} and {After(after, "s", "v.id")}
-                    order by {Order("s", "v.id")} limit {Value((long)most)}) chosen)
+                    order by {Order("s", "v.id")} limit {most}) chosen)
             select {VideoStore.Columns}, page.key, page.matches {VideoStore.Tables} join page on page.id = v.id order by page.place
             """;
     }
@@ -122,13 +123,15 @@ internal sealed class VideoListSql
         $"select count(*), count(*) filter (where words @@ {Words}) from ({Next(after, Sampled)}) sampled";
 
     /// <summary>Counts the videos, but at most <paramref name="most"/>.</summary>
-    public string Count(int most) =>
-        $"select count(*) from (select from {Unordered(Words)} where {Conditions()} limit {Value((long)most)}) counted";
+    public string Count(int most) => $"select count(*) from (select from {Unordered(Words)} limit {most}) counted";
 
     /// <summary>Lets Postgres estimate the number of videos from its statistics.</summary>
-    public string Estimate() => $"explain (format json) select from {Unordered(_query)} where {Conditions()}";
+    public string Estimate() => $"explain (format json) select from {Unordered(_query)}";
 
-    private string Unordered(string words) => _filter.UsesWords ? $"({Matching(words)}) s join videos v on v.id = s.video_id" : "videos v";
+    private string Unordered(string words) =>
+        !_filter.UsesWords ? $"videos v where {Conditions()}"
+        : IsNarrowed ? $"({Matching(words)}) s join videos v on v.id = s.video_id where {Conditions()}"
+        : $"({Matching(words)}) s";
 
     /// <summary>The next videos in the list's order, with their words.</summary>
     private string Next(VideoPosition? after, int most) =>
@@ -172,10 +175,10 @@ internal sealed class VideoListSql
             " and ",
             (string[])
                 [
-                    $"v.state = any({Value(_filter.States)})",
+                    $"v.state = any('{{{string.Join(',', VideoLifecycle.VisibleNames.Intersect(_filter.States))}}}')",
                     .. _filter.UsesWords ? (string[])[] : [OwnerOf("v")],
-                    .. _filter.CreatedAfter is { } from ? (string[])[$"v.created_at > {Value(from.ToUniversalTime())}"] : [],
-                    .. _filter.CreatedBefore is { } to ? (string[])[$"v.created_at < {Value(to.ToUniversalTime())}"] : [],
+                    .. _filter.CreatedAfter is { } from ? (string[])[$"v.created_at > '{from.UtcDateTime:O}'"] : [],
+                    .. _filter.CreatedBefore is { } to ? (string[])[$"v.created_at < '{to.UtcDateTime:O}'"] : [],
                 ]
         );
 

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Lifecycle.Contracts.Jobs;
+using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Chunks;
+using Lifecycle.Store.Database;
 using Lifecycle.Store.Edge;
 using Lifecycle.Store.Live;
 using Lifecycle.Store.Monitoring;
@@ -131,6 +133,46 @@ public sealed class LargeTablesTests(Servers servers)
             .Select(plan => $"{plan.Most.Node} read {plan.Most.Rows} rows for:\n{plan.Statement}")
             .ToList();
         Assert.True(excessive.Count == 0, string.Join('\n', excessive));
+    }
+
+    /// <summary>Postgres plans anew as long as it expects a parameter's value to allow a better plan.</summary>
+    [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task A_list_of_a_large_account_is_not_planned_for_each_request()
+    {
+        await using var store = await servers.CreateStoreAsync(Ct);
+        await using var host = await ApiHost.StartAsync(store, _ => { }, TestAccount.Nearby);
+        var large = await TestAccount.RegisterAsync(host, Ct);
+        await TestAccount.RegisterAsync(host, Ct);
+        await using var database = NpgsqlDataSource.Create(
+            $"{store.ConnectionStrings["ConnectionStrings:videodb"]};Maximum Pool Size=1;Max Auto Prepare=20;Auto Prepare Min Usages=1"
+        );
+        await database.ExecuteAsync(FinishedVideos.Sql(videos: 10_000, historyRows: 1), [], Ct);
+        VideoLists lists = new(new(database, store.Get<OutboxSignal>(), store.Get<WebhookSignal>()));
+        VideoFilter all = new(large.Id, VideoLifecycle.VisibleNames, VideoOrder.Newest);
+        VideoFilter[] filters =
+        [
+            all,
+            all with
+            {
+                States = ["FAILED"],
+            },
+            all with
+            {
+                Order = VideoOrder.Title,
+            },
+            all with
+            {
+                Search = new("'zebra':*", new HashSet<string>(), "zebra"),
+            },
+        ];
+        foreach (var filter in filters.SelectMany(filter => Enumerable.Repeat(filter, 8)))
+        {
+            await lists.ListAsync(filter, null, 21, Ct);
+        }
+
+        const string Kept = "select generic_plans > 0 from pg_prepared_statements where statement like 'with page%'";
+        Assert.Equal(filters.Select(_ => true), await database.ListAsync(Kept, [], row => row.GetBoolean(0), Ct));
     }
 
     [Fact]
