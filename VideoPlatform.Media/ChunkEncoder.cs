@@ -9,6 +9,9 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
     private const int MaxMessageChars = 2000;
     private const long HoleTicks = VideoPlan.Timescale / 2;
 
+    /// <summary>Two such processes together get the CPU share of one other, so they take a second core only if it is idle.</summary>
+    private const int NicenessOfLastHalves = FfmpegSandbox.DefaultNiceness + 3;
+
     /// <inheritdoc cref="AudioEncoder.EncodeAsync"/>
     public async Task<ChunkResult> EncodeAsync(
         MediaPlan plan,
@@ -23,13 +26,13 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         plan = plan.For(chunk);
         var path = source.Path;
         await source.FetchAsync(plan.Layout?.RangesOf(chunk.FirstSegment + chunk.SegmentCount) ?? [(0, source.Bytes)], ct);
-        if (!source.IsComplete && await TryFlawlessAsync() is { } early)
+        if (!source.IsComplete && await TryQuickWaysAsync(isPartial: true) is { } early)
         {
             return early;
         }
 
         await source.FetchAllAsync(ct);
-        if (chunk.SecondHalf is not null && await TryFlawlessAsync() is { } halved)
+        if (chunk.SecondHalf is not null && await TryQuickWaysAsync(isPartial: false) is { } halved)
         {
             return halved;
         }
@@ -58,14 +61,14 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         return await TryAsync(ways[^1].Seek, ways[^1].CoversHoles);
 
         // Bytes that were not fetched look like damage, and only one process can fill holes across the middle of a segment.
-        async Task<ChunkResult?> TryFlawlessAsync()
+        async Task<ChunkResult?> TryQuickWaysAsync(bool isPartial)
         {
             foreach (var processes in QuickWays(plan, chunk, path))
             {
                 try
                 {
                     var result = await RunAsync(plan, chunk, processes, path, scratchDir, progress, ct);
-                    if (result.DecoderMessages == "" && result.Frames == chunk.Frames)
+                    if (result.Frames == chunk.Frames && (!isPartial || result.DecoderMessages == ""))
                     {
                         return result;
                     }
@@ -97,7 +100,7 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         }
 
         // A decoder that starts within an open group of pictures reports errors.
-        HalfPlan[] halves = [half, half with { SeekSeconds = null }];
+        HalfPlan[] halves = [half, half with { SeekSeconds = chunk.SeekSeconds }];
         return halves.Distinct().Select(each => ChunkArguments.Halves(plan, chunk, each, path));
     }
 
@@ -128,6 +131,7 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
             ffmpeg.RunAsync(
                 FfmpegCommand.Of(plan.Settings, arguments, workDirs[i], sourcePath) with
                 {
+                    Niceness = processes.Length > 1 && chunk.Renditions is null ? NicenessOfLastHalves : FfmpegSandbox.DefaultNiceness,
                     OnLine = new FfmpegProgress("frame", (double)chunk.Frames / processes.Length, 0, i == 0 ? progress : null).Accept,
                 },
                 ct
@@ -160,8 +164,8 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         }
 
         EnsureAligned(parts);
-        var tiles = await OutputFile.ReadAsync(Path.Combine(workDirs[0], ChunkArguments.TilesName), ct);
-        var poster = await OutputFile.ReadAsync(Path.Combine(workDirs[0], ChunkArguments.PosterName), ct);
+        var tiles = await ImagesAsync(workDirs, ChunkArguments.TilesName, ct);
+        var poster = await ImagesAsync(workDirs, ChunkArguments.PosterName, ct);
         return new ChunkResult
         {
             Index = chunk.Index,
@@ -177,6 +181,13 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
             Frames = parts[0].Segments.Sum(segment => segment.Samples),
             DecoderMessages = messages.Length > MaxMessageChars ? messages[^MaxMessageChars..] : messages,
         };
+    }
+
+    /// <summary>Joins the JPEG images that the processes wrote under a name.</summary>
+    private static async Task<byte[]> ImagesAsync(List<string> workDirs, string name, CancellationToken ct)
+    {
+        var files = await Task.WhenAll(workDirs.Select(workDir => OutputFile.ReadAsync(Path.Combine(workDir, name), ct)));
+        return [.. files.SelectMany(file => file ?? [])];
     }
 
     /// <summary>Checks that all renditions have the same frames at the same times, as they come from one decode.</summary>

@@ -210,7 +210,7 @@ public sealed record ChunkPlan(
     /// <summary>Names of the renditions, or <see langword="null"/> for all.</summary>
     public IReadOnlyList<string>? Renditions { get; init; }
 
-    /// <summary>Set if two processes share the chunk's only segment, because a viewer waits for it (ADR 34).</summary>
+    /// <summary>Set if two processes share the chunk's only segment: the first one, or the last (ADR 34).</summary>
     public HalfPlan? SecondHalf { get; init; }
 }
 

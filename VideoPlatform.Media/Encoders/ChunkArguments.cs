@@ -17,17 +17,28 @@ internal static class ChunkArguments
     public static IReadOnlyList<string> Build(MediaPlan plan, ChunkPlan chunk, string sourcePath, double? seekSeconds, bool coversHoles) =>
         Build(plan, chunk, sourcePath, seekSeconds, coversHoles, isHalf: false);
 
-    /// <summary>Returns the arguments of two processes that encode a half of the video's first segment each.</summary>
+    /// <summary>Returns the arguments of two processes that encode a half of the chunk's only segment each.</summary>
     public static IReadOnlyList<string>[] Halves(MediaPlan plan, ChunkPlan chunk, HalfPlan half, string sourcePath)
     {
         // For its process, each half is a segment.
-        var segments = plan.Video!.Segments;
-        var halved = plan with { Video = plan.Video with { Segments = [segments[0], half.Frames, .. segments.Skip(1)] } };
+        var (segments, next) = (plan.Video!.Segments, chunk.FirstSegment + 1);
+        var halved = plan with { Video = plan.Video with { Segments = [.. segments.Take(next), half.Frames, .. segments.Skip(next)] } };
         return
         [
-            Build(halved, chunk, sourcePath, null, coversHoles: false, isHalf: true),
-            Build(halved, chunk with { FirstSegment = 1 }, sourcePath, half.SeekSeconds, coversHoles: false, isHalf: true),
+            Half(chunk.FirstSegment, chunk.SeekSeconds, tick => tick < half.Frames.Start),
+            Half(next, half.SeekSeconds, tick => tick >= half.Frames.Start),
         ];
+
+        IReadOnlyList<string> Half(int segment, double? seekSeconds, Func<long, bool> has)
+        {
+            var part = chunk with
+            {
+                FirstSegment = segment,
+                TileTicks = [.. chunk.TileTicks.Where(has)],
+                PosterTick = chunk.PosterTick is { } poster && has(poster) ? poster : null,
+            };
+            return Build(halved, part, sourcePath, seekSeconds, coversHoles: false, isHalf: true);
+        }
     }
 
     private static IReadOnlyList<string> Build(

@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Jobs;
 using VideoPlatform.Media.Encoders;
 
 namespace VideoPlatform.Media.Planning;
@@ -16,6 +17,9 @@ internal static class ChunkPlanner
 
     /// <summary>Fewer frames are encoded in the time that a second process needs to start.</summary>
     private const int MinHalvedFrames = 24;
+
+    /// <summary>A last chunk of this cost takes a second or more, so that a second process gains more than its start costs.</summary>
+    private const double MinHalvedCost = 100;
 
     /// <summary>The opening has the smallest rendition that is still good to watch.</summary>
     private const int MinOpeningShortSide = 360;
@@ -53,6 +57,14 @@ internal static class ChunkPlanner
         var first = video.Renditions.LastOrDefault(each => Math.Min(each.Width, each.Height) >= MinOpeningShortSide) ?? video.Renditions[0];
         AddUntil(opening, isOpening: true);
         AddUntil(video.Segments.Count, isOpening: false);
+        if (opening > 0)
+        {
+            Halve(chunks[0]);
+        }
+        if (ChunkToEndWith(chunks, video, settings) is { } last)
+        {
+            Halve(last);
+        }
         return chunks;
 
         void AddUntil(int end, bool isOpening)
@@ -91,8 +103,6 @@ internal static class ChunkPlanner
                     )
                     {
                         Renditions = segment < opening ? [.. renditions.Select(rendition => rendition.Name)] : null,
-                        SecondHalf =
-                            isOpening && segment == 0 && count == 1 && frameCount >= MinHalvedFrames ? HalfFrom(frameCount / 2) : null,
                     }
                 );
                 segment += count;
@@ -100,8 +110,15 @@ internal static class ChunkPlanner
             }
         }
 
-        HalfPlan HalfFrom(int frame) =>
-            new(new(frames.Ticks[frame] - originTicks, frames.CutBefore(frame), video.Segments[0].Frames - frame), SeekFor(frame));
+        void Halve(ChunkPlan chunk)
+        {
+            if (chunk is { SegmentCount: 1, Frames: >= MinHalvedFrames })
+            {
+                var middle = video.Segments.Take(chunk.FirstSegment).Sum(segment => segment.Frames) + (chunk.Frames / 2);
+                SegmentPlan half = new(frames.Ticks[middle] - originTicks, frames.CutBefore(middle), chunk.Frames - (chunk.Frames / 2));
+                chunks[chunk.Index] = chunk with { SecondHalf = new(half, SeekFor(middle)) };
+            }
+        }
 
         // With the margin, a chunk that begins at a key frame would decode the whole group of pictures before it.
         double? SeekFor(int frame)
@@ -116,6 +133,17 @@ internal static class ChunkPlanner
             seconds > Math.Max(startSeconds + SeekMarginSeconds, VideoPlan.SecondsOf(frames.First))
                 ? Math.Round(seconds - startSeconds, 3)
                 : null;
+    }
+
+    /// <summary>
+    /// Returns the chunk whose halves can use the core that becomes idle at the end: the last one, unless it is only a short remainder.
+    /// Large pictures and other encoders need too much memory for two processes, and halves would miss a requested average rate.
+    /// </summary>
+    private static ChunkPlan? ChunkToEndWith(List<ChunkPlan> chunks, VideoPlan video, MediaSettings settings)
+    {
+        var last = chunks is [.., var before, var remainder] && remainder.Cost < before.Cost / 2 ? before : chunks[^1];
+        var slots = TranscodeFormats.SlotsOf(settings.VideoCodec, PixelsOf(video.Renditions.Take(1)));
+        return slots == 1 && settings.VideoBitrate is null && last.Cost >= MinHalvedCost ? last : null;
     }
 
     /// <summary>Returns how many segments one rendition gets before the others. A single rendition needs no head start.</summary>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Lifecycle.Contracts.Media;
-using Microsoft.Extensions.Logging.Abstractions;
 using Streaming.Api.Playlists;
 using VideoPlatform.Media;
 using VideoPlatform.Media.Encoders;
@@ -46,7 +45,15 @@ public sealed class EarlyPlaybackTests
             "",
             $"-c:v libx264 -preset superfast -pix_fmt yuv420p -x264-params scenecut=0:{groups}"
         );
-        var plan = await PlanAsync(source, _settings with { SegmentSeconds = 4, Crf = 10, Ladder = [new(144, 300), new(140, 250)] });
+        var plan = await Pipeline.PlanAsync(
+            source,
+            _settings with
+            {
+                SegmentSeconds = 4,
+                Crf = 10,
+                Ladder = [new(144, 300), new(140, 250)],
+            }
+        );
         Assert.Equal([50], plan.Chunks.Select(chunk => chunk.SecondHalf?.Frames.Frames).OfType<int>());
         var (joined, path) = await FirstSegmentAsync(plan, source);
         Assert.Equal([0, 50], await KeyFramesAsync(path));
@@ -62,7 +69,7 @@ public sealed class EarlyPlaybackTests
     public async Task One_process_encodes_a_first_segment_that_is_damaged()
     {
         var source = await ClipAsync();
-        var plan = await PlanAsync(source, _settings);
+        var plan = await Pipeline.PlanAsync(source, _settings);
         var content = await File.ReadAllBytesAsync(source, Ct);
         var position = int.Parse((await Tool.ProbeAsync(source, "v:0", "packet=pos"))[10].Split(',')[0], CultureInfo.InvariantCulture);
         content.AsSpan(position, 16).Fill(0xff);
@@ -73,12 +80,9 @@ public sealed class EarlyPlaybackTests
     [Fact]
     public async Task One_process_encodes_the_first_segment_if_those_of_its_halves_are_killed()
     {
-        var program = Path.Combine(Directory.CreateDirectory(Path.Combine(Sources.NewFolder("killed"), "bin")).FullName, "ffmpeg");
-        await File.WriteAllTextAsync(program, "#!/bin/sh\ncase $* in *rc_init_occupancy*) kill -9 $$; esac\nexec ffmpeg \"$@\"\n", Ct);
-        File.SetUnixFileMode(program, (UnixFileMode)0b111_101_101);
-        using FfmpegRunner ffmpeg = new(TimeProvider.System, new(program, "ffprobe"), NullLogger<FfmpegRunner>.Instance);
+        using var ffmpeg = await Pipeline.FfmpegAfterAsync("case $* in *rc_init_occupancy*) kill -9 $$; esac");
         var source = await ClipAsync();
-        var plan = await PlanAsync(source, _settings);
+        var plan = await Pipeline.PlanAsync(source, _settings);
         Assert.NotNull(plan.Chunks[0].SecondHalf);
         var (segment, path) = await FirstSegmentAsync(plan, source, ffmpeg);
         Assert.Equal(plan.Chunks[0].Frames, segment.Samples);
@@ -91,7 +95,7 @@ public sealed class EarlyPlaybackTests
     public async Task Other_videos_have_no_opening(double seconds, string size)
     {
         var source = await Sources.ClipAsync($"no-opening-{size}", "mp4", Sources.Picture("25", seconds, size: size), "", Encode[..^9]);
-        var plan = await PlanAsync(source, _settings);
+        var plan = await Pipeline.PlanAsync(source, _settings);
         Assert.False(plan.HasOpening);
         Assert.All(plan.Chunks, chunk => Assert.Null(chunk.Renditions));
     }
@@ -101,7 +105,7 @@ public sealed class EarlyPlaybackTests
     public async Task A_video_that_is_mostly_decoding_has_no_opening()
     {
         var settings = _settings with { Ladder = [new(60, 200), new(40, 100)] };
-        var plan = await PlanAsync(await ClipAsync(), settings);
+        var plan = await Pipeline.PlanAsync(await ClipAsync(), settings);
         Assert.Equal(2, plan.Video!.Renditions.Count);
         Assert.False(plan.HasOpening);
     }
@@ -111,7 +115,7 @@ public sealed class EarlyPlaybackTests
     public async Task Renditions_that_another_chunk_has_are_left_out()
     {
         var source = await ClipAsync();
-        var plan = await PlanAsync(source, _settings);
+        var plan = await Pipeline.PlanAsync(source, _settings);
         var older = plan with { Chunks = [.. plan.Chunks.Select(chunk => chunk with { Renditions = null })] };
         var result = await new ChunkEncoder(Pipeline.Ffmpeg).EncodeAsync(older, 0, new(source), Sources.NewFolder("older"), null, Ct);
         Assert.Equal(["180p", "120p"], NamesOf(result));
@@ -126,7 +130,7 @@ public sealed class EarlyPlaybackTests
     public async Task Sound_is_offered_while_it_is_encoded_and_again_if_it_was_not_taken()
     {
         var source = await Sources.MakeAsync("sound", "m4a", [.. Sources.Inputs(Sources.Sine(120)), "-c:a", "aac"]);
-        var plan = await PlanAsync(source, Pipeline.Quick);
+        var plan = await Pipeline.PlanAsync(source, Pipeline.Quick);
         Done done = new();
         List<(int First, int Count, double Done)> offers = [];
         List<MediaFile> taken = [];
@@ -245,9 +249,6 @@ public sealed class EarlyPlaybackTests
 
     private static Task<string> ClipAsync() =>
         Sources.ClipAsync("opening", "mp4", Sources.Picture("25", 20, size: "320x180"), Sources.Sine(20), Encode);
-
-    private static Task<MediaPlan> PlanAsync(string source, MediaSettings settings) =>
-        new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(new(source), Sources.NewFolder("plan"), settings, null, Ct);
 
     /// <summary>Remembers the last reported progress. <see cref="Progress{T}"/> would report it later, on another thread.</summary>
     private sealed class Done : IProgress<double>

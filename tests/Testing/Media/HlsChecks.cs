@@ -158,37 +158,28 @@ public static class HlsChecks
 
     /// <summary>
     /// Checks that each segment has one key frame, an IDR at its start, and starts exactly where the previous durations end. The first
-    /// segment of an opening has another one exactly in its middle (ADR 34).
+    /// segment of an opening, and one of the last two segments, can have another one exactly in its middle (ADR 34).
     /// </summary>
     private static List<(double Start, int Frames)> Boundaries(HlsTrack rendition, List<(double Time, bool IsKey)> frames, bool mayBeHalved)
     {
         Assert.All(rendition.Segments, segment => Assert.Equal(5, FirstSlice(segment.Content)));
         var keys = Enumerable.Range(0, frames.Count).Where(i => frames[i].IsKey).ToList();
-        if (
-            mayBeHalved
-            && keys.Count > rendition.Segments.Count
-            && keys is [0, var middle, var second, _, _, _, ..]
-            && middle == second / 2
-        )
-        {
-            keys.RemoveAt(1);
-        }
-
-        Assert.Equal((0, rendition.Segments.Count), (keys[0], keys.Count));
-        List<(double Start, int Frames)> found =
-        [
-            .. keys.Select(
-                (key, i) => (Math.Round(frames[key].Time - frames[0].Time, 3), (i + 1 < keys.Count ? keys[i + 1] : frames.Count) - key)
-            ),
-        ];
+        List<int> starts = [];
         var before = 0.0;
-        foreach (var (start, segment) in found.Select(segment => segment.Start).Zip(rendition.Segments))
+        foreach (var segment in rendition.Segments)
         {
-            Assert.Equal(before, start, 0.0015);
+            starts.Add(Assert.Single(keys, key => Math.Abs(frames[key].Time - frames[0].Time - before) <= 0.002));
             before += segment.Seconds;
         }
 
-        return found;
+        var parts = starts.Zip([.. starts.Skip(1), frames.Count], (start, end) => (Start: start, Frames: end - start)).ToList();
+        var middles = parts.ConvertAll(part => part.Start + (part.Frames / 2));
+        var others = keys.Except(starts).Except(mayBeHalved && parts.Count >= 5 ? middles.Take(1) : []).ToList();
+        Assert.True(
+            others is [] || (others is [var middle] && middles.TakeLast(2).Contains(middle)),
+            $"{rendition.Name} has key frames within segments: {string.Join(", ", others)}"
+        );
+        return parts.ConvertAll(part => (Math.Round(frames[part.Start].Time - frames[0].Time, 3), part.Frames));
     }
 
     /// <summary>Returns the rendition that an opening would have: of several, the smallest from 360p up, or else the largest.</summary>
