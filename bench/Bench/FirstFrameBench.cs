@@ -21,7 +21,8 @@ internal static class FirstFrameBench
     private const string Size = "1280x720";
     private const string Bitrate = "2M";
 
-    private static readonly TimeSpan _betweenPolls = TimeSpan.FromMilliseconds(25); // the gateway limits requests
+    /// <summary>Polls take CPU time from the encoders: at 25 ms, a seventh of two cores. Raw ffmpeg is not polled.</summary>
+    private static readonly TimeSpan _betweenPolls = TimeSpan.FromMilliseconds(100);
 
     public static async Task<double> RunAsync(Session session, CancellationToken ct)
     {
@@ -45,7 +46,7 @@ internal static class FirstFrameBench
         Session.Print($"  from the 201 to READY                {new Figures(ready).Text()}");
         if (!session.Quick)
         {
-            await CompareLengthsAsync(session, platform, ct);
+            await CompareLengthsAsync(session, platform, source, ct);
         }
 
         Session.Print($"The ratio is the median of the pairs'; the aim is {AimFactor}.");
@@ -61,11 +62,11 @@ internal static class FirstFrameBench
     }
 
     /// <summary>Plays sources of several lengths in turn, so that a change in the machine's speed affects all of them.</summary>
-    private static async Task CompareLengthsAsync(Session session, Platform platform, CancellationToken ct)
+    private static async Task CompareLengthsAsync(Session session, Platform platform, string minute, CancellationToken ct)
     {
         var jobs = (await platform.JoinAsync(ct)).GetRequiredService<JobStore>();
-        List<(int Minutes, string Source, List<double> Seconds)> lengths = [];
-        foreach (var minutes in (int[])[1, 10, 60])
+        List<(int Minutes, string Source, List<double> Seconds)> lengths = [(1, minute, [])];
+        foreach (var minutes in (int[])[10, 60])
         {
             lengths.Add((minutes, await Sources.VideoAsync(session, Size, minutes * 60, noise: 6, ct, Bitrate), []));
         }
