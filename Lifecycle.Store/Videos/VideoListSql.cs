@@ -15,8 +15,8 @@ internal enum WordLookup
 
 /// <summary>
 /// Writes the statements of <see cref="VideoLists"/>. Texts and positions are parameters. The values on which the best plan depends are
-/// literals: owner, states, times and limits. So Postgres can keep each statement's plan, which takes longer to make than to run. A plan
-/// that is good for a large account could otherwise read all of that account's rows to find those of a small one.
+/// literals: owner, states, times and limits. So Postgres keeps each statement's plan instead of making it for every request, and a small
+/// account never gets the plan of a large one, which could read all of that account's rows.
 /// </summary>
 internal sealed class VideoListSql
 {

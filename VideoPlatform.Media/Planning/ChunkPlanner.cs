@@ -137,7 +137,7 @@ internal static class ChunkPlanner
 
     /// <summary>
     /// Returns the chunk whose halves can use the core that becomes idle at the end: the last one, unless it is only a short remainder.
-    /// Large pictures and other encoders need too much memory for two processes, and halves would miss a requested average rate.
+    /// Large pictures and other encoders already take several slots, and a requested average rate needs time to settle.
     /// </summary>
     private static ChunkPlan? ChunkToEndWith(List<ChunkPlan> chunks, VideoPlan video, MediaSettings settings)
     {
