@@ -135,7 +135,7 @@ public sealed class LargeTablesTests(Servers servers)
         Assert.True(excessive.Count == 0, string.Join('\n', excessive));
     }
 
-    /// <summary>Postgres plans anew as long as it expects a parameter's value to allow a better plan.</summary>
+    /// <summary>Postgres plans again as long as it expects a parameter's value to allow a better plan.</summary>
     [Fact]
     [Trait("Category", "Thorough")]
     public async Task A_list_of_a_large_account_is_not_planned_for_each_request()
