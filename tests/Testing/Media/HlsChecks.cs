@@ -168,18 +168,22 @@ public static class HlsChecks
         var before = 0.0;
         foreach (var segment in rendition.Segments)
         {
-            starts.Add(Assert.Single(keys, key => Math.Abs(frames[key].Time - frames[0].Time - before) <= 0.002));
+            starts.Add(Assert.Single(keys, key => Math.Abs(StartOf(key) - before) <= 0.0015));
             before += segment.Seconds;
         }
 
-        var parts = starts.Zip([.. starts.Skip(1), frames.Count], (start, end) => (Start: start, Frames: end - start)).ToList();
-        var middles = parts.ConvertAll(part => part.Start + (part.Frames / 2));
-        var others = keys.Except(starts).Except(mayBeHalved && parts.Count >= 5 ? middles.Take(1) : []).ToList();
+        var middles = starts.Zip([.. starts.Skip(1), frames.Count], (start, end) => (start + end) / 2).ToList();
+        var others = keys.Except(starts).Except(mayBeHalved && starts.Count >= 5 ? middles.Take(1) : []).ToList();
         Assert.True(
             others is [] || (others is [var middle] && middles.TakeLast(2).Contains(middle)),
             $"{rendition.Name} has key frames within segments: {string.Join(", ", others)}"
         );
-        return parts.ConvertAll(part => (Math.Round(frames[part.Start].Time - frames[0].Time, 3), part.Frames));
+
+        // The last halves have all renditions, so their key frame is compared too.
+        List<int> shared = [.. starts.Concat(others).Order()];
+        return [.. shared.Zip([.. shared.Skip(1), frames.Count], (start, end) => (StartOf(start), end - start))];
+
+        double StartOf(int key) => Math.Round(frames[key].Time - frames[0].Time, 3);
     }
 
     /// <summary>Returns the rendition that an opening would have: of several, the smallest from 360p up, or else the largest.</summary>
