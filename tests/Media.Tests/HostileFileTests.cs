@@ -124,13 +124,7 @@ public sealed class HostileFileTests
             string outcome;
             try
             {
-                await new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(
-                    new(path),
-                    Sources.NewFolder("changed"),
-                    Pipeline.Quick,
-                    null,
-                    CancellationToken.None
-                );
+                await Pipeline.PlanAsync(path, Pipeline.Quick);
                 outcome = "planned";
             }
             catch (MediaFailureException failure)

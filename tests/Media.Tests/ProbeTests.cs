@@ -21,13 +21,7 @@ public sealed class ProbeTests
         var (all, _) = await Tool.RunAsync("ffprobe", "-v", "error", "-show_format", "-show_streams", "-of", "json", path);
         Assert.ThrowsAny<Exception>(() => FFProbe.FromJson(all));
 
-        var plan = await new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(
-            new(path),
-            Sources.NewFolder("tags"),
-            Pipeline.Quick,
-            null,
-            CancellationToken.None
-        );
+        var plan = await Pipeline.PlanAsync(path, Pipeline.Quick);
         Assert.Equal((25, 0), (plan.Video!.Frames, plan.Source.Rotation));
     }
 

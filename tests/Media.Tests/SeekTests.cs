@@ -28,7 +28,7 @@ public sealed class SeekTests
     )
     {
         var source = await Sources.ClipAsync($"seek-{name}", extension, Sources.Picture("25", 8), "", $"{encoder} -pix_fmt yuv420p");
-        var plan = await new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(new(source), Sources.NewFolder("seek"), _settings, null, Ct);
+        var plan = await Pipeline.PlanAsync(source, _settings);
         Assert.Equal([third, fourth], plan.Chunks.Skip(2).Select(chunk => chunk.SeekSeconds));
 
         // Not ChunkEncoder, whose second attempt would hide a wrong position.
