@@ -38,10 +38,18 @@ internal sealed class ChunkServer : IAsyncDisposable
             Requests.Enqueue(
                 new(context.Request.Method, id, context.Request.Headers.Authorization, context.Request.Headers["X-Chunk-Checksum"])
             );
-            using var counted = context.RequestAborted.Register(() => Interlocked.Increment(ref _aborted));
-            if (!await MisbehavesAsync(context))
+            try
             {
-                await (HttpMethods.IsPut(context.Request.Method) ? PutAsync(context, id) : GetAsync(context, id));
+                if (!await MisbehavesAsync(context))
+                {
+                    await (HttpMethods.IsPut(context.Request.Method) ? PutAsync(context, id) : GetAsync(context, id));
+                }
+            }
+            catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
+            {
+                // Not in a callback of the token: the request can end, and remove that callback, before it has run.
+                Interlocked.Increment(ref _aborted);
+                throw;
             }
         });
     }
