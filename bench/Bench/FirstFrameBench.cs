@@ -4,7 +4,6 @@ using System.Text.Json;
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Store.Jobs;
 using Microsoft.Extensions.DependencyInjection;
-using Testing;
 using VideoPlatform.Media;
 using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Ffmpeg;
@@ -21,6 +20,9 @@ internal static class FirstFrameBench
     private const string Size = "1280x720";
     private const string Bitrate = "2M";
 
+    /// <summary>Single pairs differ by a third, so the median of a few cannot be compared with the aim.</summary>
+    private const int Pairs = 21;
+
     /// <summary>Polls take CPU time from the encoders: at 25 ms, a seventh of two cores. Raw ffmpeg is not polled.</summary>
     private static readonly TimeSpan _betweenPolls = TimeSpan.FromMilliseconds(100);
 
@@ -28,68 +30,71 @@ internal static class FirstFrameBench
     {
         var source = await Sources.VideoAsync(session, Size, 60, noise: 6, ct, Bitrate);
         var platform = await session.StartAsync(new(), ct);
+        var jobs = (await platform.JoinAsync(ct)).GetRequiredService<JobStore>();
         await PairAsync(); // compiles code and fills caches
-        List<double> products = [],
-            raws = [],
-            ready = [];
-        foreach (var _ in Session.Rounds(session.Quick ? 1 : 7))
+        List<(double Product, double Raw)> pairs = [];
+        while (pairs.Count < (session.Quick ? 1 : Pairs))
         {
-            var (product, raw, whole) = await PairAsync();
-            products.Add(product);
-            raws.Add(raw);
-            ready.Add(whole);
+            pairs.Add(await PairAsync());
         }
 
+        Figures ratios = new(pairs.Select(pair => pair.Product / pair.Raw));
         Session.Print("seconds, min / median / max");
-        Session.Print($"  from the 201 to the first frame      {new Figures(products).Text()}");
-        Session.Print($"  raw ffmpeg, the first segment        {new Figures(raws).Text()}");
-        Session.Print($"  from the 201 to READY                {new Figures(ready).Text()}");
+        Session.Print($"  from the 201 to the first frame      {new Figures(pairs.Select(pair => pair.Product)).Text()}");
+        Session.Print($"  raw ffmpeg, the first segment        {new Figures(pairs.Select(pair => pair.Raw)).Text()}");
         if (!session.Quick)
         {
-            await CompareLengthsAsync(session, platform, source, ct);
+            await CompareLengthsAsync(session, platform, jobs, source, ct);
         }
 
-        Session.Print($"The ratio is the median of the pairs'; the aim is {AimFactor}.");
-        return new Figures(products.Zip(raws, (product, raw) => product / raw)).Median;
+        Session.Print($"ratios of the pairs: {ratios.Text()} (aim {AimFactor})");
+        return ratios.Median;
 
-        async Task<(double Product, double Raw, double Ready)> PairAsync()
+        async Task<(double Product, double Raw)> PairAsync()
         {
-            var (video, seconds, accepted) = await PlayAsync(session, platform, source, ct);
-            var whole = Stopwatch.GetElapsedTime(accepted, await StatusClient.ReadyAsync(platform.Gateway, video, ct)).TotalSeconds;
-            await PrintTasksAsync(platform, video, seconds, ct);
-            return (seconds, await RawAsync(session, await TranscodeBench.PlanAsync(platform, video, ct), source, ct), whole);
+            var (video, seconds) = await PlayAndCancelAsync(session, platform, jobs, source, ct);
+            return (seconds, await RawAsync(session, await TranscodeBench.PlanAsync(platform, video, ct), source, ct));
         }
     }
 
     /// <summary>Plays sources of several lengths in turn, so that a change in the machine's speed affects all of them.</summary>
-    private static async Task CompareLengthsAsync(Session session, Platform platform, string minute, CancellationToken ct)
+    private static async Task CompareLengthsAsync(Session session, Platform platform, JobStore jobs, string minute, CancellationToken ct)
     {
-        var jobs = (await platform.JoinAsync(ct)).GetRequiredService<JobStore>();
         List<(int Minutes, string Source, List<double> Seconds)> lengths = [(1, minute, [])];
         foreach (var minutes in (int[])[10, 60])
         {
             lengths.Add((minutes, await Sources.VideoAsync(session, Size, minutes * 60, noise: 6, ct, Bitrate), []));
         }
 
-        foreach (var (_, source, times) in Enumerable.Repeat(lengths, 3).SelectMany(round => round))
+        foreach (var (_, source, times) in Enumerable.Repeat(lengths, 5).SelectMany(round => round))
         {
-            var (video, seconds, _) = await PlayAsync(session, platform, source, ct);
-            times.Add(seconds);
-            await PrintTasksAsync(platform, video, seconds, ct);
-            await jobs.MoveAsync((await jobs.ListAsync(null, video, null, null, 1, ct)).Single().Id, JobTrigger.Cancelled, ct);
-            var database = await platform.ConnectionStringAsync("videodb", ct);
-            await Poll.UntilAsync(
-                () => Timeline.ReadAsync(database, video, ct),
-                timeline => timeline.Runs.All(run => run.HasEnded),
-                TimeSpan.FromMinutes(1),
-                "the end of the cancelled tasks"
-            );
+            times.Add((await PlayAndCancelAsync(session, platform, jobs, source, ct)).Seconds);
         }
 
         foreach (var (minutes, _, times) in lengths)
         {
             Session.Print($"  the first frame of {minutes, 2} min            {new Figures(times).Text()}");
         }
+    }
+
+    /// <summary>Cancels the job after the first frame, and waits until its encoders have ended.</summary>
+    private static async Task<(Guid Video, double Seconds)> PlayAndCancelAsync(
+        Session session,
+        Platform platform,
+        JobStore jobs,
+        string source,
+        CancellationToken ct
+    )
+    {
+        var (video, seconds) = await PlayAsync(session, platform, source, ct);
+        await PrintTasksAsync(platform, video, seconds, ct);
+        await jobs.MoveAsync((await jobs.ListAsync(null, video, null, null, 1, ct)).Single().Id, JobTrigger.Cancelled, ct);
+        if (!await ProcessTimes.WaitUntilQuietAsync(ct))
+        {
+            Session.Print("The machine is still busy, which slows the next measurement.");
+        }
+
+        return (video, seconds);
     }
 
     private static async Task PrintTasksAsync(Platform platform, Guid video, double seconds, CancellationToken ct)
@@ -103,12 +108,12 @@ internal static class FirstFrameBench
     public static async Task<double> OpeningAsync(Session session, CancellationToken ct)
     {
         var source = await Sources.VideoAsync(session, Size, 60, noise: 6, ct, Bitrate);
-        var (with, without) = await Transcoding.CompareAsync(session, new(), new(HasOpening: false), source, pairs: 5, ct);
+        var (with, without) = await Transcoding.CompareAsync(session, new(), new(HasOpening: false), source, pairs: 11, ct);
         return Transcoding.Ratio(with, without);
     }
 
     /// <summary>Uploads a video and shows its first frame as soon as its status says that it can be played.</summary>
-    private static async Task<(Guid Video, double Seconds, long Accepted)> PlayAsync(
+    private static async Task<(Guid Video, double Seconds)> PlayAsync(
         Session session,
         Platform platform,
         string source,
@@ -131,7 +136,7 @@ internal static class FirstFrameBench
                     ],
                     ct
                 );
-                return (video, Stopwatch.GetElapsedTime(accepted).TotalSeconds, accepted);
+                return (video, Stopwatch.GetElapsedTime(accepted).TotalSeconds);
             }
 
             if (status.GetProperty("state").GetString() is "READY" or "FAILED")

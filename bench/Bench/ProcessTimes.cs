@@ -23,8 +23,29 @@ public static class ProcessTimes
         var stat = File.ReadAllText($"/proc/{pid}/stat");
         // Starts after the name, which can contain anything. utime, stime, cutime and cstime are fields 14 to 17 of the line.
         var fields = stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
-        double Seconds(Range range) => fields[range].Sum(field => double.Parse(field, CultureInfo.InvariantCulture)) / TicksPerSecond;
-        return new(Seconds(11..13), Seconds(13..15));
+        return new(Seconds(fields[11..13]), Seconds(fields[13..15]));
+    }
+
+    /// <summary>Waits until the whole machine uses less than a quarter of a core for 0.4 s, or for 20 s.</summary>
+    /// <returns>Whether it did.</returns>
+    public static async Task<bool> WaitUntilQuietAsync(CancellationToken ct)
+    {
+        var period = TimeSpan.FromSeconds(0.4);
+        for (var i = 0; i < 50; i++)
+        {
+            var before = BusySeconds();
+            await Task.Delay(period, TimeProvider.System, ct);
+            if (BusySeconds() - before < period.TotalSeconds / 4)
+            {
+                return true;
+            }
+        }
+
+        return false;
+
+        // The first line is "cpu USER NICE SYSTEM ...".
+        static double BusySeconds() =>
+            Seconds(File.ReadLines("/proc/stat").First().Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..4]);
     }
 
     /// <summary>Reads a line of /proc/PID/FILE in bytes: VmRSS is the current memory, VmHWM the maximum so far.</summary>
@@ -36,4 +57,6 @@ public static class ProcessTimes
                 .Split((char[])[' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1],
             CultureInfo.InvariantCulture
         );
+
+    private static double Seconds(string[] ticks) => ticks.Sum(each => double.Parse(each, CultureInfo.InvariantCulture)) / TicksPerSecond;
 }

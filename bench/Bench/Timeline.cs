@@ -3,7 +3,7 @@ using Npgsql;
 namespace Bench;
 
 /// <summary>One run of a task. The times are seconds since the job was created.</summary>
-public sealed record TaskSpan(string Kind, string Worker, double Start, double End, bool HasEnded)
+public sealed record TaskSpan(string Kind, string Worker, double Start, double End)
 {
     public double Seconds => End - Start;
 }
@@ -56,7 +56,7 @@ public sealed record Timeline(DateTime JobMade, IReadOnlyList<TaskSpan> Runs)
         await using var command = source.CreateCommand(
             """
             select t.kind, r.worker_id, extract(epoch from r.started_at - j.created_at)::float8,
-                extract(epoch from coalesce(r.ended_at, now()) - j.created_at)::float8, j.created_at, r.ended_at is not null
+                extract(epoch from coalesce(r.ended_at, now()) - j.created_at)::float8, j.created_at
             from task_runs r join tasks t on t.id = r.task_id join jobs j on j.id = t.job_id where t.video_id = $1 order by r.started_at
             """
         );
@@ -66,7 +66,7 @@ public sealed record Timeline(DateTime JobMade, IReadOnlyList<TaskSpan> Runs)
         await using var reader = await command.ExecuteReaderAsync(ct);
         while (await reader.ReadAsync(ct))
         {
-            runs.Add(new(reader.GetString(0), reader.GetString(1), reader.GetDouble(2), reader.GetDouble(3), reader.GetBoolean(5)));
+            runs.Add(new(reader.GetString(0), reader.GetString(1), reader.GetDouble(2), reader.GetDouble(3)));
             made = reader.GetDateTime(4);
         }
 
