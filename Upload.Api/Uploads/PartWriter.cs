@@ -1,3 +1,4 @@
+using System.Buffers;
 using Lifecycle.Store.Objects;
 
 namespace Upload.Api.Uploads;
@@ -11,6 +12,7 @@ internal sealed class PartWriter(ObjectStore objects, string key, string uploadI
     private const int InFlight = 2;
 
     private readonly Queue<(Task<UploadedPart> Put, byte[] Buffer)> _puts = new();
+    private readonly List<byte[]> _rented = [];
     private readonly Stack<byte[]> _free = new();
     private readonly List<UploadedPart> _parts = [];
 
@@ -22,7 +24,7 @@ internal sealed class PartWriter(ObjectStore objects, string key, string uploadI
     {
         for (var number = 1; ; number++)
         {
-            var buffer = _free.TryPop(out var used) ? used : GC.AllocateUninitializedArray<byte>(partBytes);
+            var buffer = _free.TryPop(out var used) ? used : Rent();
             var room = (int)Math.Min(partBytes, maxBytes + 1);
             var filled = await source.ReadAtLeastAsync(buffer.AsMemory(0, room), room, throwOnEndOfStream: false, ct);
             maxBytes -= filled;
@@ -53,6 +55,16 @@ internal sealed class PartWriter(ObjectStore objects, string key, string uploadI
         {
             await ((Task)put).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+
+        _rented.ForEach(buffer => ArrayPool<byte>.Shared.Return(buffer));
+        _rented.Clear();
+    }
+
+    /// <summary>A new buffer for each upload would cause a full garbage collection every few uploads, however small they are.</summary>
+    private byte[] Rent()
+    {
+        _rented.Add(ArrayPool<byte>.Shared.Rent(partBytes));
+        return _rented[^1];
     }
 
     private async Task DrainAsync(int leave)
