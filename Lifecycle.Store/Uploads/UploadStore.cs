@@ -117,10 +117,10 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
     /// <summary>
     /// Moves the video to COMPLETING after all bytes were stored. From here on, recovery completes the upload if this process fails.
     /// </summary>
-    public Task<TransitionOutcome> BytesSentAsync(Guid videoId, long token, long bytes, byte[] sha256, CancellationToken ct) =>
+    /// <param name="sha256">Of the source, or <see langword="null"/> if a worker is to compute it.</param>
+    public Task<TransitionOutcome> BytesSentAsync(Guid videoId, long token, long bytes, byte[]? sha256, CancellationToken ct) =>
         BytesSentAsync(videoId, token, bytes, sha256, _ => Task.FromResult(true), ct);
 
-    /// <param name="sha256">Null if the bytes arrived in pieces. The plan then calculates it.</param>
     /// <param name="with">Further writes of the transaction. False rolls it back.</param>
     internal async Task<TransitionOutcome> BytesSentAsync(
         Guid videoId,

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Processing.Worker.Transcoding;
 
-/// <summary>Computes the SHA-256 of a source that arrived in parts. The last chunk does, so that playback does not wait for it.</summary>
+/// <summary>Computes the SHA-256 of a source if its upload did not. The last chunk does, so that playback does not wait for it.</summary>
 internal static class SourceDigest
 {
     /// <returns>The index of that chunk, or <see langword="null"/> if no chunk reads the source. The plan task computes it then.</returns>

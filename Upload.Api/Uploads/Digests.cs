@@ -77,7 +77,11 @@ internal sealed class RunningDigests(IEnumerable<Digest> sent, params HashAlgori
     }
 
     /// <returns>The digest of the bytes so far.</returns>
-    public byte[] Of(HashAlgorithmName algorithm) => _hashes.Single(hash => hash.AlgorithmName == algorithm).GetCurrentHash();
+    public byte[] Of(HashAlgorithmName algorithm) =>
+        Find(algorithm) ?? throw new InvalidOperationException($"{algorithm} is not computed.");
+
+    /// <returns>The digest of the bytes so far, or <see langword="null"/> if this algorithm is not computed.</returns>
+    public byte[]? Find(HashAlgorithmName algorithm) => _hashes.Find(hash => hash.AlgorithmName == algorithm)?.GetCurrentHash();
 
     /// <returns>Whether the bytes so far have all these digests.</returns>
     public bool Match(IEnumerable<Digest> sent) => sent.All(digest => digest.Value.AsSpan().SequenceEqual(Of(digest.Algorithm)));

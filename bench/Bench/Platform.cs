@@ -206,12 +206,19 @@ public sealed class Platform : IAsyncDisposable
         );
     }
 
-    public async Task<Guid> UploadAsync(string path, CancellationToken ct)
+    public Task<Guid> UploadAsync(string path, CancellationToken ct) => UploadAsync(path, idempotencyKey: null, ct);
+
+    public async Task<Guid> UploadAsync(string path, string? idempotencyKey, CancellationToken ct)
     {
         await using FileStream file = new(path, FileMode.Open, FileAccess.Read, FileShare.Read, bufferSize: 0, useAsync: true);
         using StreamContent part = new(file, bufferSize: 1 << 20);
         part.Headers.ContentType = new MediaTypeHeaderValue("video/mp4");
         using MultipartFormDataContent form = new() { { part, "file", "bench.mp4" } };
+        if (idempotencyKey is not null)
+        {
+            form.Headers.Add("Idempotency-Key", idempotencyKey);
+        }
+
         using var answer = await Http.PostAsync("/upload", form, ct);
         answer.EnsureSuccessStatusCode();
         using var body = JsonDocument.Parse(await answer.Content.ReadAsStringAsync(ct));

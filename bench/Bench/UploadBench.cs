@@ -33,33 +33,40 @@ internal static class UploadBench
 
         var memory = MemoryWatch.Start([.. _replicas.Select(platform.Pid)], ct);
         double Spent() => _replicas.Sum(replica => ProcessTimes.CpuSeconds(platform.Pid(replica)).Own);
-        var spent = Spent();
-        List<double> uploads = [],
-            puts = [];
-        foreach (var _ in Session.Rounds(session.Quick ? 2 : 3))
+        Way plain = new("POST /upload through the gateway", () => platform.UploadAsync(large, ct)),
+            peer = new("multipart PUT straight to S3", () => PutAsync(objects, large, ct)),
+            keyed = new("POST /upload with Idempotency-Key", () => platform.UploadAsync(large, $"{Guid.NewGuid()}", ct));
+        Way[] ways = [plain, peer, keyed];
+        for (var round = 0; round < (session.Quick ? 2 : 6); round++)
         {
-            var started = Stopwatch.GetTimestamp();
-            await platform.UploadAsync(large, ct);
-            uploads.Add(Stopwatch.GetElapsedTime(started).TotalSeconds);
-            started = Stopwatch.GetTimestamp();
-            await PutAsync(objects, large, ct);
-            puts.Add(Stopwatch.GetElapsedTime(started).TotalSeconds);
-            Session.Print($"pair {uploads.Count}: upload {uploads[^1]:0.0} s, S3 {puts[^1]:0.0} s");
+            foreach (var way in round % 2 == 0 ? ways : ways.Reverse())
+            {
+                var (started, spent) = (Stopwatch.GetTimestamp(), Spent());
+                await way.SendAsync();
+                way.Seconds.Add(Stopwatch.GetElapsedTime(started).TotalSeconds);
+                way.CpuSeconds += Spent() - spent;
+            }
+
+            Session.Print(
+                $"round {round + 1}: upload {plain.Seconds[^1]:0.0} s, S3 {peer.Seconds[^1]:0.0} s, with a key {keyed.Seconds[^1]:0.0} s"
+            );
         }
 
         var growth = await memory.StopAsync();
-        Session.Print($"{bytes >> 20} MiB; MiB/s, min / median / max");
-        Session.Print(
-            $"  POST /upload through the gateway   {new Figures(uploads.Select(seconds => bytes / seconds / (1 << 20))).Text("0")}"
-        );
-        Session.Print($"  multipart PUT straight to S3       {new Figures(puts.Select(seconds => bytes / seconds / (1 << 20))).Text("0")}");
+        Session.Print($"{$"{bytes >> 20} MiB; min / median / max", -37} {"MiB/s", -17} {"over S3", -20} Upload.Api's CPU s per GiB");
+        foreach (var way in ways)
+        {
+            Figures rates = new(way.Seconds.Select(seconds => bytes / seconds / (1 << 20)));
+            var cpu = way.CpuSeconds / way.Seconds.Count / bytes * (1 << 30);
+            Session.Print($"  {way.Name, -35} {rates.Text("0"), -17} {way.Over(peer).Text(), -20} {cpu:0.0}");
+        }
+
         var memories = growth.Select(each =>
             $"{each.Before >> 20} MiB before, at most {each.Peak >> 20} (+{(each.Peak - each.Before) >> 20})"
         );
         Session.Print($"Upload.Api's memory: {string.Join(", ", memories)}; aim below +64 MiB");
-        Session.Print($"Upload.Api's CPU time: {(Spent() - spent) / (uploads.Count * bytes / (double)(1 << 30)):0.0} s per GiB");
         await ManySmallAsync(session, platform, objects, ct);
-        return new Figures(puts.Zip(uploads, (put, upload) => put / upload)).Median;
+        return plain.Over(peer).Median;
     }
 
     /// <summary>Compares 1,000 uploads of 100 kB, 32 at a time, to as many plain PUTs.</summary>
@@ -116,5 +123,15 @@ internal static class UploadBench
         );
         await objects.CompleteUploadAsync(key, upload, parts, ct);
         await objects.DeleteAsync([key], ct);
+    }
+
+    private sealed record Way(string Name, Func<Task> SendAsync)
+    {
+        public List<double> Seconds { get; } = [];
+
+        public double CpuSeconds { get; set; }
+
+        /// <summary>Returns this rate over the peer's, for each round.</summary>
+        public Figures Over(Way peer) => new(peer.Seconds.Zip(Seconds, (theirs, mine) => theirs / mine));
     }
 }

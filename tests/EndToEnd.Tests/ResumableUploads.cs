@@ -102,10 +102,6 @@ public sealed class ResumableUploads(Platform platform) : IAsyncLifetime
         await platform.HealthyAsync();
         Assert.Equal(video, await CompleteAsync(_at[0], id));
         await new CrashChecks(platform).CheckAsync(source, video);
-
-        // No request had all bytes, so a worker computed the hash.
-        var sha256 = await platform.Store.ScalarAsync<byte[]>("select source_sha256 from videos where id = $1", video);
-        Assert.Equal(System.Security.Cryptography.SHA256.HashData(source), sha256);
     }
 
     [Fact]

@@ -116,6 +116,23 @@ public sealed class VideoUploadTests(SharedStore shared) : IClassFixture<SharedS
         }
     }
 
+    [Theory]
+    [InlineData("Idempotency-Key", "a key", true)]
+    [InlineData("Content-Digest", "sha-256=:ungWv48Bz+pBQUDeXa4iI7ADYaOWF3qctBD/YfIAFa0=:", true)]
+    [InlineData("Content-Language", "en", false)]
+    public async Task The_digest_is_left_to_a_worker_unless_the_request_needs_it(string header, string value, bool isComputed)
+    {
+        var host = await shared.HostAsync();
+        using var form = Form("file", content: "abc");
+        form.Headers.Add(header, value);
+        using var answer = await host.Http.PostAsync("/upload", form, Ct);
+        var video = (await answer.JsonAsync()).GetProperty("videoId").GetGuid();
+        Assert.Equal(
+            isComputed ? SHA256.HashData("abc"u8) : [],
+            await shared.Store.ScalarAsync<byte[]>("select coalesce(source_sha256, '') from videos where id = $1", video)
+        );
+    }
+
     /// <summary>The default outside Development.</summary>
     [Fact]
     public async Task Where_uploads_are_not_open_a_file_without_an_account_is_401_and_one_of_an_account_s_is_taken()

@@ -118,7 +118,8 @@ internal sealed partial class FormUpload(
 
     private async Task<IResult> ReadAsync(UploadForm form, IReadOnlyList<FormApi> apis, NewVideo video, CancellationToken ct)
     {
-        using var file = await form.FindFileAsync(apis, ct);
+        // A repeated request is compared by its SHA-256. For other uploads a worker computes it, and the client does not wait (ADR 8).
+        using var file = await form.FindFileAsync(apis, needsSha256: video.Key is not null || video.Token is not null, ct);
         if (file is null)
         {
             return apis[0].Refuse(apis[0].NoFile);

@@ -79,7 +79,7 @@ internal sealed class SourceUpload(
             }
 
             // The first step fails if the lease has expired: upload cleanup or a retry with the same key has claimed the upload.
-            var (bytes, sha256) = (file.Digests.Bytes, file.Digests.Of(HashAlgorithmName.SHA256));
+            var (bytes, sha256) = (file.Digests.Bytes, file.Digests.Find(HashAlgorithmName.SHA256));
             isStored =
                 await uploads.BytesSentAsync(video.Id, token, bytes, sha256, ct) == TransitionOutcome.Moved
                 && await completion.FinishAsync(video.Id, s3Upload, bytes, parts);

@@ -66,8 +66,9 @@ internal sealed class UploadForm : IDisposable
     public string? Title { get; private set; }
 
     /// <summary>Reads up to the first byte of the file.</summary>
+    /// <param name="needsSha256">Whether the file's SHA-256 is computed even if the client sent none.</param>
     /// <returns>The first part with the field of one of these APIs, or <see langword="null"/> if there is none.</returns>
-    public ValueTask<UploadedFile?> FindFileAsync(IReadOnlyList<FormApi> apis, CancellationToken ct) =>
+    public ValueTask<UploadedFile?> FindFileAsync(IReadOnlyList<FormApi> apis, bool needsSha256, CancellationToken ct) =>
         BodyException.GuardAsync<UploadedFile?>(async () =>
         {
             for (var i = 0; i < PartsBefore; i++)
@@ -80,7 +81,7 @@ internal sealed class UploadForm : IDisposable
                 var (name, fileName) = NamesOf(section);
                 if (apis.FirstOrDefault(each => each.Field == name) is { } api)
                 {
-                    return FileOf(section, api, fileName);
+                    return FileOf(section, api, fileName, needsSha256);
                 }
 
                 await ReadTitleAsync(section, name, ct);
@@ -109,7 +110,7 @@ internal sealed class UploadForm : IDisposable
 
     public void Dispose() => _digests.Dispose();
 
-    private UploadedFile FileOf(MultipartSection section, FormApi api, string? fileName)
+    private UploadedFile FileOf(MultipartSection section, FormApi api, string? fileName, bool needsSha256)
     {
         if (
             DigestHeader.Parse(section.Headers?.GetValueOrDefault("Content-Digest").ToString()) is not { } content
@@ -123,7 +124,7 @@ internal sealed class UploadForm : IDisposable
         }
 
         var sent = content.Count > 0 ? content : representation;
-        RunningDigests digests = new(_sent.SelectMany(header => header).Concat(sent), HashAlgorithmName.SHA256);
+        RunningDigests digests = new(_sent.SelectMany(header => header).Concat(sent), needsSha256 ? [HashAlgorithmName.SHA256] : []);
         Stream body = new PartStream(section.Body);
         body = api == FormApi.Transcoding ? new MediaStream(body) : body; // otherwise the plan task refuses what is not a video
         return new(api, FileNames.Clean(fileName), new HashingStream(body, digests), digests, sent);

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Storage;
@@ -33,10 +34,14 @@ public sealed class CrashChecks(Platform platform)
         await Poll.UntilAsync(() => string.Join(", ", LeftProcesses()), left => left == "", _within, "no process of a dead run");
     }
 
-    /// <summary>Checks that the source is stored unchanged, with exactly one object for every key of the catalogue.</summary>
+    /// <summary>Checks that the source and its digest are stored, with exactly one object for every key of the catalogue.</summary>
     private async Task CheckObjectsAsync(Guid video, byte[] source)
     {
         await platform.Store.SourceIsAsync(video, source);
+        Assert.Equal(
+            SHA256.HashData(source),
+            await platform.Store.ScalarAsync<byte[]>("select source_sha256 from videos where id = $1", video)
+        );
         var published = await platform.Store.Get<VideoStore>().PublishedAsync(video, Ct);
         var catalogue = JsonSerializer.Deserialize(published!.Catalogue!, MediaJson.Default.Catalogue)!;
         string[] expected =
