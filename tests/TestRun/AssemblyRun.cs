@@ -83,7 +83,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
                 _ when assembly.InBackground => ["-trait", "Category=Background"],
                 Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
                 Lane.Browser or Lane.Soak => ["-trait", $"Category={lane}"],
-                _ when names.Count > 0 => Without("Soak", "Containers"),
+                _ when names.Count > 0 => Without("Browser", "Soak", "Containers"),
                 Lane.Full => Without("Background", "Browser", "Soak", "Containers"),
                 Lane.Usual => Without("Thorough", "Long", "Browser", "Soak", "Containers"),
                 _ => Without("Long", "Browser", "Soak", "Containers"),
