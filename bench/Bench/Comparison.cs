@@ -28,7 +28,7 @@ internal sealed class Comparison
         var runs = targets.Keys.ToDictionary(name => name, _ => new List<Load>(), StringComparer.Ordinal);
         foreach (var done in Session.Rounds(session.Quick ? 2 : most))
         {
-            foreach (var name in done % 2 == 0 ? targets.Keys : targets.Keys.Reverse())
+            foreach (var name in Session.InTurn(done, targets.Keys))
             {
                 runs[name].Add(await measureAsync(targets[name], session.Quick ? 1 : seconds));
             }

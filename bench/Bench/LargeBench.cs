@@ -62,7 +62,7 @@ internal static class LargeBench
             Dictionary<Side, List<double>> times = new() { [small] = [], [large] = [] };
             for (var pair = 0; pair < pairs; pair++)
             {
-                foreach (var side in pair % 2 == 0 ? times.Keys : times.Keys.Reverse())
+                foreach (var side in Session.InTurn(pair, times.Keys))
                 {
                     var started = Stopwatch.GetTimestamp();
                     await operation(side);

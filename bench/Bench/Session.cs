@@ -26,6 +26,9 @@ public sealed class Session : IAsyncDisposable
         return Enumerable.Range(0, most).TakeWhile(done => done < 3 || Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(150));
     }
 
+    /// <summary>Reverses the order in every second round, so that no side gains from its place.</summary>
+    public static IEnumerable<T> InTurn<T>(int round, IEnumerable<T> sides) => round % 2 == 0 ? sides : sides.Reverse();
+
     public async Task<Platform> StartAsync(PlatformOptions options, CancellationToken ct)
     {
         var started = Stopwatch.GetTimestamp();

@@ -45,7 +45,7 @@ public sealed record Transcoding(Guid Video, DateTime Posted, double WallSeconds
         ];
         for (var pair = 0; pair < (session.Quick ? 1 : pairs); pair++)
         {
-            foreach (var side in (int[])[pair % 2, 1 - (pair % 2)])
+            foreach (var side in Session.InTurn(pair, [0, 1]))
             {
                 runs[side].Add(await RunAsync(platforms[side], source, ct));
             }

@@ -39,7 +39,7 @@ internal static class UploadBench
         Way[] ways = [plain, peer, keyed];
         for (var round = 0; round < (session.Quick ? 2 : 6); round++)
         {
-            foreach (var way in round % 2 == 0 ? ways : ways.Reverse())
+            foreach (var way in Session.InTurn(round, ways))
             {
                 var (started, spent) = (Stopwatch.GetTimestamp(), Spent());
                 await way.SendAsync();
