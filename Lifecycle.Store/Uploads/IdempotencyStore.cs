@@ -12,8 +12,8 @@ public enum KeyOutcome
     Answered,
 }
 
-/// <param name="Sha256">Hash of the video's source, if the key was answered.</param>
-public sealed record KeyResult(KeyOutcome Outcome, Guid VideoId, byte[]? Sha256);
+/// <param name="Source">Hashes of the video's source, if the key was answered.</param>
+public sealed record KeyResult(KeyOutcome Outcome, Guid VideoId, SourceHashes? Source);
 
 /// <summary>Stores Idempotency-Keys for all replicas. A key is scoped to principal and route.</summary>
 public sealed class IdempotencyStore(LifecycleDatabase database, IOptions<LeaseOptions> leases)
@@ -43,7 +43,12 @@ public sealed class IdempotencyStore(LifecycleDatabase database, IOptions<LeaseO
                 return new(
                     KeyOutcome.Answered,
                     video.Id,
-                    await connection.ScalarAsync<byte[]>("select source_sha256 from videos where id = $1", [video.Id], ct)
+                    await connection.FirstAsync(
+                        "select source_sha256, source_xxh128 from videos where id = $1",
+                        [video.Id],
+                        SourceHashes.Map,
+                        ct
+                    )
                 );
             }
 

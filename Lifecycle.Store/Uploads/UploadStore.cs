@@ -19,7 +19,15 @@ public static class UploadStoreServices
             .AddStore<IdempotencyStore>();
 }
 
-public sealed record ExpiredUpload(Guid VideoId, VideoState State, long Token, string? S3UploadId, long? Bytes, byte[]? Sha256);
+public sealed record ExpiredUpload(Guid VideoId, VideoState State, long Token, string? S3UploadId, long? Bytes);
+
+/// <param name="Sha256">Null until a worker has computed it, unless the client sent it.</param>
+/// <param name="Xxh128">Recognizes a repeated request. Null if the source was not sent in a form.</param>
+public sealed record SourceHashes(byte[]? Sha256, byte[]? Xxh128 = null)
+{
+    /// <summary>Reads the columns <c>source_sha256</c> and <c>source_xxh128</c>, which must come first.</summary>
+    internal static SourceHashes Map(NpgsqlDataReader row) => new(row.GetNullable<byte[]>(0), row.GetNullable<byte[]>(1));
+}
 
 /// <summary>
 /// Stores uploads until they are UPLOADED. Every write after <see cref="BeginAsync"/> carries the upload's fencing token, so that a request
@@ -117,16 +125,15 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
     /// <summary>
     /// Moves the video to COMPLETING after all bytes were stored. From here on, recovery completes the upload if this process fails.
     /// </summary>
-    /// <param name="sha256">Of the source, or <see langword="null"/> if a worker is to compute it.</param>
-    public Task<TransitionOutcome> BytesSentAsync(Guid videoId, long token, long bytes, byte[]? sha256, CancellationToken ct) =>
-        BytesSentAsync(videoId, token, bytes, sha256, _ => Task.FromResult(true), ct);
+    public Task<TransitionOutcome> BytesSentAsync(Guid videoId, long token, long bytes, SourceHashes hashes, CancellationToken ct) =>
+        BytesSentAsync(videoId, token, bytes, hashes, _ => Task.FromResult(true), ct);
 
     /// <param name="with">Further writes of the transaction. False rolls it back.</param>
     internal async Task<TransitionOutcome> BytesSentAsync(
         Guid videoId,
         long token,
         long bytes,
-        byte[]? sha256,
+        SourceHashes? hashes,
         Func<LifecycleTransaction, Task<bool>> with,
         CancellationToken ct
     )
@@ -139,8 +146,8 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
         }
 
         await transaction.Connection.ExecuteAsync(
-            "update videos set source_bytes = $2, source_sha256 = $3, upload_lease = now() + $4 where id = $1",
-            [videoId, bytes, sha256, Lease],
+            "update videos set source_bytes = $2, source_sha256 = $3, source_xxh128 = $4, upload_lease = now() + $5 where id = $1",
+            [videoId, bytes, hashes?.Sha256, hashes?.Xxh128, Lease],
             ct
         );
         var outcome = await transaction.MoveAsync(video, VideoTrigger.BytesSent, null, ct);
@@ -217,7 +224,7 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
             update videos set upload_token = nextval('lease_tokens'), upload_lease = now() + $2
             where id in (select id from videos where state in ('UPLOADING', 'COMPLETING', 'ABORTING') and upload_lease < now()
                 order by upload_lease for update skip locked limit $1)
-            returning id, state, upload_token, s3_upload_id, source_bytes, source_sha256
+            returning id, state, upload_token, s3_upload_id, source_bytes
             """,
             [most, Lease],
             row => new ExpiredUpload(
@@ -225,8 +232,7 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
                 VideoLifecycle.Table.Parse(row.GetString(1)),
                 row.GetInt64(2),
                 row.GetNullable<string>(3),
-                row.GetNullable<long?>(4),
-                row.GetNullable<byte[]>(5)
+                row.GetNullable<long?>(4)
             ),
             ct
         );

@@ -106,11 +106,11 @@ public sealed class UploadTokens(LifecycleDatabase database)
     public Task<KeyResult?> FindVideoAsync(Guid tokenId, CancellationToken ct) =>
         database.Source.FirstAsync(
             """
-            select v.id, v.source_sha256 from videos v join upload_tokens t on t.video_id = v.id
+            select v.source_sha256, v.source_xxh128, v.id from videos v join upload_tokens t on t.video_id = v.id
             where t.id = $1 and v.state not in ('UPLOADING', 'COMPLETING', 'ABORTING')
             """,
             [tokenId],
-            row => new KeyResult(KeyOutcome.Answered, row.GetGuid(0), row.GetNullable<byte[]>(1)),
+            row => new KeyResult(KeyOutcome.Answered, row.GetGuid(2), SourceHashes.Map(row)),
             ct
         );
 

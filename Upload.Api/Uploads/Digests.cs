@@ -1,4 +1,5 @@
 using System.Buffers.Text;
+using System.IO.Hashing;
 using System.Security.Cryptography;
 
 namespace Upload.Api.Uploads;
@@ -67,9 +68,13 @@ internal sealed class RunningDigests(IEnumerable<Digest> sent, params HashAlgori
 
     public long Bytes { get; private set; }
 
+    /// <summary>A fast checksum that is computed too, if it is set.</summary>
+    public XxHash128? Checksum { get; init; }
+
     public void Append(ReadOnlySpan<byte> bytes)
     {
         Bytes += bytes.Length;
+        Checksum?.Append(bytes);
         foreach (var hash in _hashes)
         {
             hash.AppendData(bytes);

@@ -68,7 +68,7 @@ internal static class StatusBench
         var uploads = services.GetRequiredService<UploadStore>();
         var video = Guid.CreateVersion7();
         var token = await uploads.BeginAsync(video, null, null, null, isPartial: false, use: null, ct);
-        await uploads.BytesSentAsync(video, token, 1, new byte[32], ct);
+        await uploads.BytesSentAsync(video, token, 1, new(new byte[32]), ct);
         await uploads.VerifiedAsync(video, ct);
         return video;
     }

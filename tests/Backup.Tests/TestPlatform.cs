@@ -169,7 +169,7 @@ internal sealed class TestPlatform : IAsyncDisposable
         var content = RandomNumberGenerator.GetBytes(bytes);
         var token = await uploads.BeginAsync(id, null, null, "a.mp4", isPartial: false, use: null, Ct);
         await Objects.PutAsync(ObjectKeys.Source(id), new MemoryStream(content), Ct);
-        await uploads.BytesSentAsync(id, token, bytes, SHA256.HashData(content), Ct);
+        await uploads.BytesSentAsync(id, token, bytes, new(SHA256.HashData(content)), Ct);
         await uploads.VerifiedAsync(id, Ct);
 
         var plan = (await tasks.ClaimAsync("worker-0", _room, Ct)).Task!;

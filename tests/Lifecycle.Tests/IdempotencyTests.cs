@@ -49,7 +49,7 @@ public sealed class IdempotencyTests(SharedStore shared) : IClassFixture<SharedS
         var (second, secondToken) = await BeginAsync();
         Assert.False(await Uploads.RenewAsync(stalled, token, Ct));
         Assert.False(await Keys.RenewAsync(Scope, _key, stalled, Ct));
-        Assert.Equal(TransitionOutcome.Missing, await Uploads.BytesSentAsync(stalled, token, 10, new byte[32], Ct));
+        Assert.Equal(TransitionOutcome.Missing, await Uploads.BytesSentAsync(stalled, token, 10, new(new byte[32]), Ct));
         Assert.Single(await Uploads.TakeOverExpiredAsync(100, Ct), upload => upload.VideoId == stalled);
         await SendAsync(second, secondToken);
         await Uploads.VerifiedAsync(second, Ct);
@@ -114,7 +114,7 @@ public sealed class IdempotencyTests(SharedStore shared) : IClassFixture<SharedS
     }
 
     private async Task SendAsync(Guid video, long token) =>
-        Assert.Equal(TransitionOutcome.Moved, await Uploads.BytesSentAsync(video, token, 10, new byte[32], Ct));
+        Assert.Equal(TransitionOutcome.Moved, await Uploads.BytesSentAsync(video, token, 10, new(new byte[32]), Ct));
 
     /// <summary>Expires the key's lease, as if its request had stopped renewing it.</summary>
     private async Task LapseAsync() =>

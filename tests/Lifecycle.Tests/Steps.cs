@@ -18,7 +18,7 @@ internal static class Steps
         var uploads = store.Get<UploadStore>();
         var id = Guid.CreateVersion7();
         var token = await uploads.BeginAsync(id, owner, client, name, isPartial: false, use: null, Ct);
-        Assert.Equal(TransitionOutcome.Moved, await uploads.BytesSentAsync(id, token, 10, new byte[32], Ct));
+        Assert.Equal(TransitionOutcome.Moved, await uploads.BytesSentAsync(id, token, 10, new(new byte[32]), Ct));
         Assert.Equal(TransitionOutcome.Moved, await uploads.VerifiedAsync(id, Ct));
         Assert.Equal(TransitionOutcome.AlreadyThere, await uploads.VerifiedAsync(id, Ct));
         return id;

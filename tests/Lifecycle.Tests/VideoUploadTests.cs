@@ -117,10 +117,10 @@ public sealed class VideoUploadTests(SharedStore shared) : IClassFixture<SharedS
     }
 
     [Theory]
-    [InlineData("Idempotency-Key", "a key", true)]
+    [InlineData("Idempotency-Key", "a key", false)]
     [InlineData("Content-Digest", "sha-256=:ungWv48Bz+pBQUDeXa4iI7ADYaOWF3qctBD/YfIAFa0=:", true)]
     [InlineData("Content-Language", "en", false)]
-    public async Task The_digest_is_left_to_a_worker_unless_the_request_needs_it(string header, string value, bool isComputed)
+    public async Task The_digest_is_left_to_a_worker_unless_the_client_sent_it(string header, string value, bool isComputed)
     {
         var host = await shared.HostAsync();
         using var form = Form("file", content: "abc");
@@ -131,6 +131,36 @@ public sealed class VideoUploadTests(SharedStore shared) : IClassFixture<SharedS
             isComputed ? SHA256.HashData("abc"u8) : [],
             await shared.Store.ScalarAsync<byte[]>("select coalesce(source_sha256, '') from videos where id = $1", video)
         );
+    }
+
+    [Theory]
+    [InlineData("source_sha256 = null")] // no worker has read the source
+    [InlineData("source_sha256 = sha256('abc'), source_xxh128 = null")] // an older version has received it
+    public async Task A_repeated_key_accepts_only_the_same_bytes_also_after_the_video_was_deleted(string hashes)
+    {
+        var host = await shared.HostAsync();
+        using var client = host.Client((await host.RegisterAsync(Ct)).Token);
+        client.DefaultRequestHeaders.Add("Idempotency-Key", "the same");
+        var video = await SendAsync();
+        await shared.Store.ScalarAsync<int>($"update videos set {hashes} where id = $1 returning 1", video);
+        await RepeatAsync();
+        using var deleted = await client.DeleteAsync($"/api/v1/videos/{video}", Ct);
+        Assert.Equal(HttpStatusCode.NoContent, deleted.StatusCode);
+        await RepeatAsync();
+
+        async Task RepeatAsync()
+        {
+            Assert.Equal(video, await SendAsync());
+            using var other = await client.PostAsync("/upload", Form("file", content: "abd"), Ct);
+            await other.ProblemAsync(422, "idempotency-reused");
+        }
+
+        async Task<Guid> SendAsync()
+        {
+            using var answer = await client.PostAsync("/upload", Form("file", content: "abc"), Ct);
+            Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
+            return (await answer.JsonAsync()).GetProperty("videoId").GetGuid();
+        }
     }
 
     /// <summary>The default outside Development.</summary>

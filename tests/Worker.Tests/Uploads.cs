@@ -18,7 +18,7 @@ internal static class Uploads
         await using var file = File.OpenRead(path);
         Assert.Equal(
             TransitionOutcome.Moved,
-            await uploads.BytesSentAsync(video, token, file.Length, await SHA256.HashDataAsync(file, Ct), Ct)
+            await uploads.BytesSentAsync(video, token, file.Length, new(await SHA256.HashDataAsync(file, Ct)), Ct)
         );
         Assert.Equal(TransitionOutcome.Moved, await uploads.VerifiedAsync(video, Ct));
         return video;

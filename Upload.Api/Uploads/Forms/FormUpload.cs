@@ -118,8 +118,7 @@ internal sealed partial class FormUpload(
 
     private async Task<IResult> ReadAsync(UploadForm form, IReadOnlyList<FormApi> apis, NewVideo video, CancellationToken ct)
     {
-        // A repeated request is compared by its SHA-256. For other uploads a worker computes it, and the client does not wait (ADR 8).
-        using var file = await form.FindFileAsync(apis, needsSha256: video.Key is not null || video.Token is not null, ct);
+        using var file = await form.FindFileAsync(apis, ct);
         if (file is null)
         {
             return apis[0].Refuse(apis[0].NoFile);
@@ -137,7 +136,7 @@ internal sealed partial class FormUpload(
         var problem = held switch
         {
             { Outcome: KeyOutcome.InFlight } => Problems.IdempotencyInFlight,
-            { Outcome: KeyOutcome.Answered, Sha256: var sha256 } => await CompareAsync(form, file, video, sha256, ct),
+            { Outcome: KeyOutcome.Answered, Source: var first } => await CompareAsync(form, file, video, first, ct),
             _ => await source.StoreAsync(form, file, video, ct),
         };
         return problem is null ? await AnswerAsync(file.Api, held?.VideoId ?? video.Id, form.Request, ct) : file.Api.Refuse(problem);
@@ -148,14 +147,16 @@ internal sealed partial class FormUpload(
         UploadForm form,
         UploadedFile file,
         NewVideo video,
-        byte[]? sha256,
+        SourceHashes? first,
         CancellationToken ct
     )
     {
-        await file.Body.CopyToAsync(Stream.Null, ct);
+        // A source that was sent in parts, or to an older version of this service, has only a SHA-256.
+        var sha256 = await SHA256.HashDataAsync(file.Body, ct);
+        var isSame = first?.Xxh128 is { } checksum ? checksum.SequenceEqual(file.Hashes.Xxh128) : sha256.SequenceEqual(first?.Sha256);
         return file.Digests.Bytes > video.MaxBytes ? Problems.TooLarge
             : await form.VerifyAsync(file, ct) is { } problem ? problem
-            : file.Digests.Of(HashAlgorithmName.SHA256).AsSpan().SequenceEqual(sha256) ? null
+            : isSame ? null
             : video.Token is null ? Problems.IdempotencyReused
             : Problems.UploadTokenUsed;
     }

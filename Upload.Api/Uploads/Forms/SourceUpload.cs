@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Chunks;
 using Lifecycle.Store.Objects;
@@ -79,9 +78,9 @@ internal sealed class SourceUpload(
             }
 
             // The first step fails if the lease has expired: upload cleanup or a retry with the same key has claimed the upload.
-            var (bytes, sha256) = (file.Digests.Bytes, file.Digests.Find(HashAlgorithmName.SHA256));
+            var bytes = file.Digests.Bytes;
             isStored =
-                await uploads.BytesSentAsync(video.Id, token, bytes, sha256, ct) == TransitionOutcome.Moved
+                await uploads.BytesSentAsync(video.Id, token, bytes, file.Hashes, ct) == TransitionOutcome.Moved
                 && await completion.FinishAsync(video.Id, s3Upload, bytes, parts);
             return isStored ? null : file.Api.StorageFailure;
         }

@@ -1,3 +1,4 @@
+using System.IO.Hashing;
 using System.Security.Cryptography;
 using System.Text;
 using Microsoft.AspNetCore.WebUtilities;
@@ -13,6 +14,9 @@ namespace Upload.Api.Uploads.Forms;
 internal sealed record UploadedFile(FormApi Api, string? Name, Stream Body, RunningDigests Digests, IReadOnlyList<Digest> Sent)
     : IDisposable
 {
+    /// <summary>Of the bytes that have been read.</summary>
+    public SourceHashes Hashes => new(Digests.Find(HashAlgorithmName.SHA256), Digests.Checksum?.GetCurrentHash());
+
     public void Dispose() => Digests.Dispose();
 }
 
@@ -66,9 +70,8 @@ internal sealed class UploadForm : IDisposable
     public string? Title { get; private set; }
 
     /// <summary>Reads up to the first byte of the file.</summary>
-    /// <param name="needsSha256">Whether the file's SHA-256 is computed even if the client sent none.</param>
     /// <returns>The first part with the field of one of these APIs, or <see langword="null"/> if there is none.</returns>
-    public ValueTask<UploadedFile?> FindFileAsync(IReadOnlyList<FormApi> apis, bool needsSha256, CancellationToken ct) =>
+    public ValueTask<UploadedFile?> FindFileAsync(IReadOnlyList<FormApi> apis, CancellationToken ct) =>
         BodyException.GuardAsync<UploadedFile?>(async () =>
         {
             for (var i = 0; i < PartsBefore; i++)
@@ -81,7 +84,7 @@ internal sealed class UploadForm : IDisposable
                 var (name, fileName) = NamesOf(section);
                 if (apis.FirstOrDefault(each => each.Field == name) is { } api)
                 {
-                    return FileOf(section, api, fileName, needsSha256);
+                    return FileOf(section, api, fileName);
                 }
 
                 await ReadTitleAsync(section, name, ct);
@@ -110,7 +113,7 @@ internal sealed class UploadForm : IDisposable
 
     public void Dispose() => _digests.Dispose();
 
-    private UploadedFile FileOf(MultipartSection section, FormApi api, string? fileName, bool needsSha256)
+    private UploadedFile FileOf(MultipartSection section, FormApi api, string? fileName)
     {
         if (
             DigestHeader.Parse(section.Headers?.GetValueOrDefault("Content-Digest").ToString()) is not { } content
@@ -124,7 +127,7 @@ internal sealed class UploadForm : IDisposable
         }
 
         var sent = content.Count > 0 ? content : representation;
-        RunningDigests digests = new(_sent.SelectMany(header => header).Concat(sent), needsSha256 ? [HashAlgorithmName.SHA256] : []);
+        RunningDigests digests = new(_sent.SelectMany(header => header).Concat(sent)) { Checksum = new XxHash128() };
         Stream body = new PartStream(section.Body);
         body = api == FormApi.Transcoding ? new MediaStream(body) : body; // otherwise the plan task refuses what is not a video
         return new(api, FileNames.Clean(fileName), new HashingStream(body, digests), digests, sent);
