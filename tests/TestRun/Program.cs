@@ -8,7 +8,8 @@ using TestRun;
 const string Help = """
     ./test [--thorough | --full | --browser | --soak | --containers] [--seed N] [--coverage] [NAME ...]
 
-      NAME       runs the tests whose class or method contains it: ./test Uploads TusLock. Includes long ones, but not those of --browser or --soak
+      NAME       runs the tests whose class or method contains it: ./test Uploads TusLock.
+                 Includes long ones. Those of --browser and --soak also need their option
       --thorough runs what CI runs: more unusual sources and kills, and the commands in the documents
       --full     runs the long tests too; less than an hour
       --browser  runs only the web client and hls.js, in Chromium
