@@ -151,14 +151,25 @@ internal sealed partial class FormUpload(
         CancellationToken ct
     )
     {
-        // A source that was sent in parts, or to an older version of this service, has only a SHA-256.
-        var sha256 = await SHA256.HashDataAsync(file.Body, ct);
-        var isSame = first?.Xxh128 is { } checksum ? checksum.SequenceEqual(file.Hashes.Xxh128) : sha256.SequenceEqual(first?.Sha256);
+        var isSame = await HasBytesOfAsync(file, first, ct);
         return file.Digests.Bytes > video.MaxBytes ? Problems.TooLarge
             : await form.VerifyAsync(file, ct) is { } problem ? problem
             : isSame ? null
             : video.Token is null ? Problems.IdempotencyReused
             : Problems.UploadTokenUsed;
+    }
+
+    /// <summary>Reads the file to its end, and returns whether it has the bytes of this source.</summary>
+    private static async Task<bool> HasBytesOfAsync(UploadedFile file, SourceHashes? first, CancellationToken ct)
+    {
+        if (first?.Xxh128 is not { } checksum)
+        {
+            // A source that was sent in parts, or to an older version of this service, has only a SHA-256.
+            return (await SHA256.HashDataAsync(file.Body, ct)).SequenceEqual(first?.Sha256);
+        }
+
+        await file.Body.CopyToAsync(Stream.Null, ct);
+        return checksum.SequenceEqual(file.Hashes.Xxh128);
     }
 
     /// <summary>Answers as the API defines. A repeated request gets the same, unless the video was deleted.</summary>
