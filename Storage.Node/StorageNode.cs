@@ -43,6 +43,7 @@ public static class StorageNode
             .AddSingleton<ConsensusRoutes>()
             .AddSingleton<NodeHealthRoutes>()
             .AddSingleton<IMemoryPoolFactory<byte>, TransportMemory>();
+        FileSender.AddTo(services);
         services.AddSingleton(provider => provider.GetOptions<NodeOptions>().Credentials);
         services
             .AddOptions<KestrelServerOptions>()

@@ -26,16 +26,21 @@ public sealed class TransportMemory : MemoryPool<byte>, IMemoryPoolFactory<byte>
     /// <param name="take">Returns the body once the response has started. It is disposed when it has been sent.</param>
     public static async Task SendAsync(HttpResponse response, Func<IMemoryOwner<byte>> take, CancellationToken ct)
     {
-        // Kestrel allows a slow client time only for bytes that it has copied.
+        await StartUncopiedAsync(response, ct);
+        Append(response.BodyWriter, take());
+        await response.BodyWriter.FlushAsync(ct);
+    }
+
+    /// <summary>Gives a slow client time for the whole Content-Length. Kestrel does that only for bytes that it has copied.</summary>
+    public static Task StartUncopiedAsync(HttpResponse response, CancellationToken ct)
+    {
         if (response.HttpContext.Features.Get<IHttpMinResponseDataRateFeature>() is { MinDataRate: { } rate } progress)
         {
             var sending = TimeSpan.FromSeconds(response.ContentLength!.Value / rate.BytesPerSecond);
             progress.MinDataRate = new(rate.BytesPerSecond, rate.GracePeriod + sending);
         }
 
-        await response.StartAsync(ct);
-        Append(response.BodyWriter, take());
-        await response.BodyWriter.FlushAsync(ct);
+        return response.StartAsync(ct);
     }
 
     /// <summary>

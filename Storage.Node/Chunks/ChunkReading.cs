@@ -2,7 +2,7 @@ using Storage.Node.Log;
 
 namespace Storage.Node.Chunks;
 
-/// <summary>GET and HEAD. Every GET reads the whole chunk into memory and verifies it before it sends the first byte.</summary>
+/// <summary>GET and HEAD. Every GET reads and verifies the whole chunk before it sends the first byte.</summary>
 public sealed partial class ChunkReading(
     NodeStore store,
     IOptions<NodeOptions> options,
@@ -11,11 +11,8 @@ public sealed partial class ChunkReading(
     ILogger<ChunkReading> logger
 )
 {
-    /// <summary>
-    /// Longer bodies are sent without a copy. Kestrel accepts shorter ones without waiting for the client, so that their buffers could stay
-    /// in use after the request.
-    /// </summary>
-    private const int MaxCopied = 64 << 10;
+    /// <summary>Shorter chunks are copied, which is cheaper than opening their file.</summary>
+    private const int MinSentFromFile = 64 << 10;
 
     private static readonly TimeSpan _slow = TimeSpan.FromMilliseconds(10);
 
@@ -57,16 +54,34 @@ public sealed partial class ChunkReading(
         using (buffer)
         {
             var bytes = buffer.Payload(ChunkLimits.MaxBytes);
+            ChunkRoutes.RequireProgress(context);
+            if (SenderFor(context, found) is { } sender && ChunkLog.OpenVerified(found, bytes.Span) is { } file)
+            {
+                await using (file)
+                {
+                    Took(id, time.GetElapsedTime(started));
+                    Describe(context.Response, found);
+                    await sender.SendAsync(context.Response, file, found.PayloadAt, found.Length, ct);
+                    return Results.Empty;
+                }
+            }
+
             if (Read(id, bytes.Span, out var refusal) is not { } entry)
             {
                 return refusal;
             }
 
             Took(id, time.GetElapsedTime(started));
-            ChunkRoutes.RequireProgress(context);
-            return await SendAsync(context, entry, buffer, ct);
+            return await SendAsync(context, entry, bytes, ct);
         }
     }
+
+    /// <summary>
+    /// The file could change after it was verified. The reader of a whole chunk can notice that by the ETag, but the reader of a range
+    /// cannot, and gets the verified copy.
+    /// </summary>
+    private static FileSender? SenderFor(HttpContext context, Entry entry) =>
+        entry.Length >= MinSentFromFile && context.Request.Headers.Range.Count == 0 ? FileSender.Of(context) : null;
 
     private Entry? Read(string id, Span<byte> into, out IResult refusal)
     {
@@ -89,7 +104,7 @@ public sealed partial class ChunkReading(
         return null;
     }
 
-    private static async Task<IResult> SendAsync(HttpContext context, Entry entry, RentedBuffer buffer, CancellationToken ct)
+    private static async Task<IResult> SendAsync(HttpContext context, Entry entry, ReadOnlyMemory<byte> bytes, CancellationToken ct)
     {
         var response = context.Response;
         var part = ChunkRange.Of(context.Request, entry.ChecksumHex, entry.Length);
@@ -107,13 +122,7 @@ public sealed partial class ChunkReading(
         }
 
         response.ContentLength = part.Length;
-        if (part.Length <= MaxCopied)
-        {
-            await response.Body.WriteAsync(buffer.Payload(entry.Length).Slice(part.Start, part.Length), ct);
-            return Results.Empty;
-        }
-
-        await TransportMemory.SendAsync(response, () => buffer.PassOn(part.Start, part.Length), ct);
+        await response.Body.WriteAsync(bytes.Slice(part.Start, part.Length), ct);
         return Results.Empty;
     }
 

@@ -14,9 +14,9 @@ public sealed partial class FolderDisk(string folder) : ILogDisk
 
     public IReadOnlyList<string> Names() => [.. Directory.EnumerateFiles(folder).Select(path => Path.GetFileName(path))];
 
-    public ILogFile Create(string name) => Guarded(() => new LogFile(Open(name, FileMode.CreateNew)));
+    public ILogFile Create(string name) => Guarded(() => new LogFile(Open(name, FileMode.CreateNew), PathOf(name)));
 
-    public ILogFile Open(string name) => new LogFile(Open(name, FileMode.Open));
+    public ILogFile Open(string name) => new LogFile(Open(name, FileMode.Open), PathOf(name));
 
     public void Rename(string from, string to) => File.Move(PathOf(from), PathOf(to), overwrite: true);
 
@@ -69,7 +69,7 @@ public sealed partial class FolderDisk(string folder) : ILogDisk
     [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
     private static partial int SyncFolder(SafeFileHandle opened);
 
-    private sealed class LogFile(SafeFileHandle handle) : ILogFile
+    private sealed class LogFile(SafeFileHandle handle, string path) : ILogFile
     {
         public long Length => RandomAccess.GetLength(handle);
 
@@ -82,6 +82,18 @@ public sealed partial class FolderDisk(string folder) : ILogDisk
             }
 
             return read;
+        }
+
+        public FileStream? OpenForSending()
+        {
+            try
+            {
+                return new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, bufferSize: 0, useAsync: true);
+            }
+            catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+            {
+                return null;
+            }
         }
 
         public void Write(IReadOnlyList<ReadOnlyMemory<byte>> buffers, long offset) =>

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
+using Storage.Node;
 using Storage.Node.Chunks;
 using Storage.Node.Log;
 using Storage.Protocol;
@@ -138,7 +139,24 @@ public sealed class ReadTests(NodeHost node) : IClassFixture<NodeHost>
         Assert.Equal("Chunk corruption detected", await corrupt.DetailAsync());
     }
 
-    /// <summary>Large bodies are sent from the buffer that they were read into.</summary>
+    [Fact]
+    public async Task Only_a_chunk_that_was_just_verified_is_opened_for_sending()
+    {
+        var bytes = LogHost.Bytes(78, 300_000);
+        var id = await StoreAsync(bytes);
+        var (entry, scratch) = (node.Services.GetRequiredService<NodeStore>().Log.Find(id)!, new byte[bytes.Length]);
+        Assert.Null(ChunkLog.OpenVerified(entry, scratch)); // its SHA-256 has not been compared yet
+
+        Assert.Equal(bytes, await node.Client.GetByteArrayAsync("/chunk/" + id));
+        await using var file = ChunkLog.OpenVerified(entry, scratch);
+        Assert.NotNull(file);
+        using var part = await node.SendAsync(HttpMethod.Get, "/chunk/" + id, ("Range", "bytes=1000-"));
+        Assert.Equal(bytes[1000..], await part.Content.ReadAsByteArrayAsync());
+
+        await node.FlipAsync(bytes[^20..]);
+        Assert.Null(ChunkLog.OpenVerified(entry, scratch));
+    }
+
     [Fact]
     public async Task Readers_at_the_same_time_get_their_own_bytes_and_return_their_buffers()
     {
