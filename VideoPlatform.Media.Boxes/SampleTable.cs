@@ -9,6 +9,7 @@ namespace VideoPlatform.Media.Boxes;
 internal sealed class SampleTable
 {
     private readonly (long Start, long End) _shown;
+    private readonly int _timescale;
 
     /// <param name="track">The body of a <c>trak</c>.</param>
     /// <param name="movie">The body of its <c>moov</c>.</param>
@@ -22,7 +23,9 @@ internal sealed class SampleTable
         (Sizes, Times) = (new int[count], new long[count]);
         Durations = Expand(Box.Find(tables, "stts"), count);
         var reordering = Box.TryFind(tables, "ctts") is { } ctts ? Expand(ctts, count) : new int[count];
-        (var decoded, _shown) = ReadEdit(track, movie);
+        IsVideo = Box.HandlerType(Box.Find(track, "mdia/hdlr").Body) == "vide";
+        _timescale = Timescale(Box.Find(track, "mdia/mdhd"));
+        (var decoded, _shown) = ReadEdit(track, movie, _timescale);
         for (var i = 0; i < count; i++)
         {
             (Sizes[i], Times[i]) = (size == 0 ? Word(sizes, 3 + i) : size, decoded + reordering[i]);
@@ -41,6 +44,8 @@ internal sealed class SampleTable
         }
     }
 
+    public bool IsVideo { get; }
+
     public int Count => Sizes.Length;
 
     /// <summary>Positions in the file, increasing.</summary>
@@ -56,6 +61,8 @@ internal sealed class SampleTable
     /// <summary>Indexes of the samples at which decoding can begin, increasing from 0.</summary>
     public int[] SyncSamples { get; }
 
+    public double SecondsOf(int sample) => (double)Times[sample] / _timescale;
+
     /// <summary>Whether any part of a sample is within the edit.</summary>
     public bool IsShown(int sample) => Times[sample] + Durations[sample] > _shown.Start && Times[sample] < _shown.End;
 
@@ -63,14 +70,14 @@ internal sealed class SampleTable
     public long EndOf(int sample) => sample < Count ? Offsets[sample] + Sizes[sample] : EndOf(Count - 1);
 
     /// <returns>The presentation time of media time 0, and the times that are shown.</returns>
-    private static (long Shift, (long, long) Shown) ReadEdit(ReadOnlyMemory<byte> track, ReadOnlyMemory<byte> movie)
+    private static (long Shift, (long, long) Shown) ReadEdit(ReadOnlyMemory<byte> track, ReadOnlyMemory<byte> movie, int timescale)
     {
         if (Box.TryFind(track, "edts/elst") is not { } list)
         {
             return (0, (long.MinValue, long.MaxValue));
         }
 
-        var scale = (double)Timescale(Box.Find(track, "mdia/mdhd")) / Timescale(Box.Find(movie, "mvhd"));
+        var scale = (double)timescale / Timescale(Box.Find(movie, "mvhd"));
         var isDelayed = Edit(0).MediaTime == -1;
         var (delay, edit) = isDelayed ? (Edit(0).Duration, Edit(1)) : (0, Edit(0));
         Ensure(Word(list, 1) == (isDelayed ? 2 : 1) && edit.MediaTime >= 0);

@@ -70,14 +70,17 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         try
         {
             var prober = new SourceProbe(ffmpeg, settings, workDir);
-            var probe = await prober.ProbeUploadAsync(source.Path, ct);
+            var probing = prober.ProbeUploadAsync(source.Path, ct);
+            var starts = mp4.SampleStarts();
+            await Task.WhenAll(source.FetchAsync(mp4.RangesAt(starts, PictureSamples.Packets), ct), probing);
+            var probe = await probing;
             if (!Mp4Times.Supports(mp4, probe))
             {
                 return null;
             }
 
             var indexing = Mp4Times.ReadAsync(mp4, prober, source, probe, settings.MaxFrames, ct);
-            var sampling = FetchSamplesAsync(prober, probe);
+            var sampling = PictureSamples.ReadAsync(prober, source.Path, probe, starts, ct);
             await Task.WhenAll(sampling, indexing);
             if (
                 await sampling is not { HasErrors: false, IsInterlaced: false } samples
@@ -93,12 +96,6 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         catch (MediaFailureException)
         {
             return null;
-        }
-
-        async Task<PictureSamples> FetchSamplesAsync(SourceProbe prober, IMediaAnalysis probe)
-        {
-            await source.FetchAsync(mp4.RangesAt(probe, PictureSamples.Starts(probe), PictureSamples.Packets), ct);
-            return await PictureSamples.ReadAsync(prober, source.Path, probe, ct);
         }
     }
 

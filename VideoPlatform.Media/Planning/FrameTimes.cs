@@ -62,9 +62,10 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
         {
             return null;
         }
-        var sorted = times.Kept.OrderBy(frame => frame.Start).ToArray();
-        var heaped = sorted.Count(frame => frame.Start == sorted[^1].Start);
-        if (heaped >= HeapedFrames && heaped < sorted.Length && StreamTimes.IsFar(sorted[^1].Start, sorted[^(heaped + 1)].Start))
+        long[] sorted = [.. times.KeptStarts];
+        Array.Sort(sorted);
+        var heaped = sorted.AsSpan().Count(sorted[^1]);
+        if (heaped >= HeapedFrames && heaped < sorted.Length && StreamTimes.IsFar(sorted[^1], sorted[^(heaped + 1)]))
         {
             sorted = sorted[..^heaped];
         }
@@ -72,9 +73,9 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
         {
             heaped = 0;
         }
-        var distinct = sorted.Select(frame => frame.Start).Distinct().ToArray();
+        var distinct = sorted.Distinct().ToArray();
         var typical = Typical(distinct);
-        var last = sorted[^1].Duration;
+        var last = times.DurationAt(sorted[^1]);
 
         // A last frame without a duration, or with one that only fills up the container's, lasts as long as a typical frame.
         if (last <= 0 || last > Math.Max(10 * typical, Second))
@@ -168,5 +169,13 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
         return gaps[gaps.Length / 2];
     }
 
-    private static long[] Gaps(long[] ticks) => [.. ticks.Zip(ticks.Skip(1), (first, second) => second - first)];
+    private static long[] Gaps(long[] ticks)
+    {
+        var gaps = ticks[1..];
+        for (var i = 0; i < gaps.Length; i++)
+        {
+            gaps[i] -= ticks[i];
+        }
+        return gaps;
+    }
 }

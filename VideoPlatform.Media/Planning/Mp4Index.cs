@@ -1,10 +1,9 @@
-using FFMpegCore;
 using VideoPlatform.Media.Boxes;
 
 namespace VideoPlatform.Media.Planning;
 
 /// <summary>The index of an MP4 or QuickTime file. It says which bytes a task needs, so that the others can be fetched later.</summary>
-/// <param name="Tracks">Picture and sound, by ffmpeg's stream index.</param>
+/// <param name="Tracks">One picture track and the sound, by ffmpeg's stream index.</param>
 /// <param name="MediaEnd">The position after the media data.</param>
 internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, long MediaEnd)
 {
@@ -49,7 +48,8 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
             }
         }
 
-        if (ReadTracks(movie) is not { Count: > 0 } tracks || tracks.Values.Any(track => track.EndOf(track.Count) > mediaEnd))
+        var tracks = ReadTracks(movie);
+        if (tracks.Values.Count(track => track.IsVideo) != 1 || tracks.Values.Any(track => track.EndOf(track.Count) > mediaEnd))
         {
             return null;
         }
@@ -58,20 +58,38 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
         return index;
     }
 
+    public SampleTable Video { get; } = Tracks.Values.Single(track => track.IsVideo);
+
     private long ProbedBytes => Tracks.Values.Max(track => track.EndOf(ReadAhead));
 
-    /// <summary>Returns the bytes of the pictures that ffmpeg reads after a seek to each of these times, in seconds.</summary>
-    public IEnumerable<(long Start, long End)> RangesAt(IMediaAnalysis probe, IEnumerable<double> starts, int pictures)
+    /// <summary>
+    /// Returns the times for <see cref="PictureSamples"/>, in seconds. Each is a little after a key frame, so that only that one is needed.
+    /// </summary>
+    public double[] SampleStarts()
     {
-        var stream = probe.Video!.Index;
-        var (video, timeBase) = (Tracks[stream], TimeBase.Of(probe.Raw.Streams[stream]));
-        var times = Array.ConvertAll(video.SyncSamples, sample => timeBase.ToSeconds(video.Times[sample]));
-        return starts
-            .SelectMany(start => (int[])[KeyAt(start - SeekToleranceSeconds), KeyAt(start), KeyAt(start + SeekToleranceSeconds)])
-            .Select(key => (video.Offsets[key], video.EndOf(key + pictures)));
-
-        int KeyAt(double seconds) => video.SyncSamples[Math.Max(0, Array.FindLastIndex(times, time => time <= seconds))];
+        var times = KeyFrameSeconds();
+        var first = Math.Max(0, times[0]);
+        return
+        [
+            .. PictureSamples
+                .Starts(first, Video.SecondsOf(Video.Count - 1) - first)
+                .Select(start => Math.Max(0, times[LastUntil(times, start)] + (2 * SeekToleranceSeconds))),
+        ];
     }
+
+    /// <summary>Returns the bytes of the pictures that ffmpeg reads after a seek to each of these times, in seconds.</summary>
+    public IEnumerable<(long Start, long End)> RangesAt(IEnumerable<double> starts, int pictures)
+    {
+        var times = KeyFrameSeconds();
+        return starts
+            .SelectMany(start => (double[])[start - SeekToleranceSeconds, start, start + SeekToleranceSeconds])
+            .Select(start => Video.SyncSamples[LastUntil(times, start)])
+            .Select(key => (Video.Offsets[key], Video.EndOf(key + pictures)));
+    }
+
+    private double[] KeyFrameSeconds() => Array.ConvertAll(Video.SyncSamples, Video.SecondsOf);
+
+    private static int LastUntil(double[] times, double end) => Math.Max(0, Array.FindLastIndex(times, time => time <= end));
 
     /// <summary>Finds how much of the file each segment of a plan needs.</summary>
     public SourceLayout LayoutOf(MediaPlan plan, SourceIndex index)

@@ -15,6 +15,7 @@ internal static class Mp4Times
     public static bool Supports(Mp4Index index, IMediaAnalysis probe) =>
         probe is { Demuxer: "mov", Video: { CodecName: "h264" or "hevc", IsInterlaced: false } video }
         && probe.Audio.All(audio => audio.CodecName == "aac")
+        && index.Tracks.GetValueOrDefault(video.Index) == index.Video
         && index.Tracks.Keys.ToHashSet().SetEquals([video.Index, .. probe.Audio.Select(audio => audio.Index)]);
 
     /// <returns><see langword="null"/> if ffprobe reads the file differently.</returns>
@@ -29,7 +30,7 @@ internal static class Mp4Times
     {
         // ffmpeg takes a picture's duration from its bytes. Only that of the last one matters.
         var (video, tail) = (probe.Video!, Math.Max(0, probe.DurationSeconds - 1));
-        await source.FetchAsync(index.RangesAt(probe, [tail], index.Tracks[video.Index].Count), ct);
+        await source.FetchAsync(index.RangesAt([tail], index.Video.Count), ct);
         var reported = index.Tracks.Keys.ToDictionary(stream => stream, _ => new Dictionary<int, Packet>());
         await prober.ReadAsync(
             source.Path,
@@ -62,7 +63,7 @@ internal static class Mp4Times
             times.Complete();
         }
 
-        var (pictures, timeBase) = (index.Tracks[video.Index], streams[video.Index].Base);
+        var (pictures, timeBase) = (index.Video, streams[video.Index].Base);
         var keyFrames = pictures.SyncSamples.Where(pictures.IsShown).Select(sample => timeBase.ToTicks(pictures.Times[sample]));
         return SourceIndex.Of(probe, streams, keyFrames);
     }

@@ -125,7 +125,8 @@ internal sealed class StreamTimes(TimeBase timeBase, int maxKept)
     /// <summary>A single packet that is this far from its neighbours has a wrong time.</summary>
     private const long StrayTicks = 10 * VideoPlan.Timescale;
 
-    private readonly List<(long Start, long Duration)> _kept = [];
+    private readonly List<long> _starts = [];
+    private readonly List<long> _durations = [];
     private long? _before;
     private (long Start, long Duration, bool Keep)? _held;
 
@@ -143,7 +144,10 @@ internal sealed class StreamTimes(TimeBase timeBase, int maxKept)
 
     public long End { get; private set; } = long.MinValue;
 
-    public IReadOnlyList<(long Start, long Duration)> Kept => _kept;
+    public IReadOnlyList<long> KeptStarts => _starts;
+
+    /// <summary>Returns the duration of the last kept packet with this start.</summary>
+    public long DurationAt(long start) => _durations[_starts.LastIndexOf(start)];
 
     public void Add(string timestamp, string duration, bool keep)
     {
@@ -182,11 +186,12 @@ internal sealed class StreamTimes(TimeBase timeBase, int maxKept)
         {
             return;
         }
-        if (_kept.Count == maxKept)
+        if (_starts.Count == maxKept)
         {
             throw new MediaUnusableException($"The video has too many frames. The maximum is {maxKept}.");
         }
-        _kept.Add((start, length));
+        _starts.Add(start);
+        _durations.Add(length);
     }
 
     public static bool IsFar(long one, long other) => Math.Abs(one - other) > StrayTicks;

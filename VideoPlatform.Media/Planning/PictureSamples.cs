@@ -26,18 +26,28 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
     public bool HasErrors { get; private init; }
 
     /// <summary>Returns the times of the points, in seconds. Reading starts at the key frame before each.</summary>
-    public static IEnumerable<double> Starts(IMediaAnalysis probe)
+    public static IEnumerable<double> Starts(double first, double duration)
     {
-        var points = probe.DurationSeconds > 0 ? Points : 1;
-        return Enumerable.Range(0, points).Select(i => probe.StartSeconds + (i * probe.DurationSeconds / points));
+        var points = duration > 0 ? Points : 1;
+        return Enumerable.Range(0, points).Select(i => first + (i * duration / points));
     }
 
     /// <exception cref="MediaUnusableException">No picture can be decoded.</exception>
-    public static async Task<PictureSamples> ReadAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct)
+    public static Task<PictureSamples> ReadAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct) =>
+        ReadAsync(prober, path, probe, Starts(probe.StartSeconds, probe.DurationSeconds), ct);
+
+    /// <exception cref="MediaUnusableException">No picture can be decoded.</exception>
+    public static async Task<PictureSamples> ReadAsync(
+        SourceProbe prober,
+        string path,
+        IMediaAnalysis probe,
+        IEnumerable<double> starts,
+        CancellationToken ct
+    )
     {
         List<(PictureSize Size, bool IsInterlaced)> frames = [];
         var isReordered = false;
-        var messages = await ReadIntervalsAsync(string.Join(',', Starts(probe).Select(start => $"{start:0.###}%+#{Packets}")));
+        var messages = await ReadIntervalsAsync(string.Join(',', starts.Select(start => $"{start:0.###}%+#{Packets}")));
         if (frames.Count == 0)
         {
             await ReadIntervalsAsync($"%+#{FirstPackets}");

@@ -40,6 +40,17 @@ public sealed class PartialSourceTests
         Assert.Equal((isIndexed, !isIndexed), (plan.Layout is not null, source.IsComplete));
     }
 
+    [Fact]
+    public async Task A_plan_needs_one_request_for_each_sampled_picture_and_a_few_more()
+    {
+        // The evenly spread points fall on key frames, where a seek could also find the one before.
+        var path = await Sources.MakeAsync("long", "mp4", ["-stream_loop", "3", "-i", await SourceAsync(), "-an", "-c", "copy"]);
+        var requests = 0;
+        SourceFile source = new(path, (_, _, _) => Task.FromResult(Interlocked.Increment(ref requests)));
+        Assert.NotNull((await PlanAsync(source, _indexed)).Layout);
+        Assert.InRange(requests, 20, 25);
+    }
+
     [Theory]
     [MemberData(nameof(Names))]
     [Trait("Category", "Long")]

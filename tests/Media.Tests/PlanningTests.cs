@@ -125,6 +125,8 @@ public sealed class PlanningTests
     [InlineData(1, 30_000, 1001, 3003)]
     [InlineData(1, 1000, 33, 2970)]
     [InlineData(1, 48_000, -7, -13)]
+    [InlineData(1, 90_000, (1L << 44) - 1, (1L << 44) - 1)]
+    [InlineData(1, 1_000_000_000, -1_800_000_000_000_000_000, -162_000_000_000_000)]
     public void Ticks_round_as_ffmpeg_rounds(long numerator, long denominator, long timestamp, long ticks) =>
         Assert.Equal(ticks, new TimeBase(numerator, denominator).ToTicks(timestamp));
 
