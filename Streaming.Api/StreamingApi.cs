@@ -52,6 +52,7 @@ public static class StreamingApi
 
         // 5. Connections.
         builder.Services.AddSingleton<IMemoryPoolFactory<byte>, TransportMemory>();
+        FileSender.AddTo(builder.Services);
         builder
             .Services.AddOptions<Microsoft.AspNetCore.Server.Kestrel.Core.KestrelServerOptions>()
             .Configure<IOptions<StreamingOptions>>(

@@ -1,11 +1,9 @@
-using Microsoft.Win32.SafeHandles;
-
 namespace Streaming.Api.Segments;
 
 /// <summary>
 /// A segment in memory, in a file or in a running fetch: exactly one of the three is set. Disposing closes the file or leaves the fetch.
 /// </summary>
-public readonly record struct OpenSegment(byte[]? Memory, SafeFileHandle? File, SegmentFetch? Fetch) : IDisposable
+public readonly record struct OpenSegment(byte[]? Memory, FileStream? File, SegmentFetch? Fetch) : IDisposable
 {
     public void Dispose()
     {
@@ -14,7 +12,10 @@ public readonly record struct OpenSegment(byte[]? Memory, SafeFileHandle? File, 
     }
 }
 
-/// <summary>Reads from memory, then disk, then the store. Requests for the same object share one fetch.</summary>
+/// <summary>
+/// Reads from memory, then disk, then the store. Requests for the same object share one fetch. For a large segment the disk comes first,
+/// because a file is sent without a copy (ADR 35).
+/// </summary>
 public sealed partial class SegmentCache(
     DiskTier disk,
     SegmentFetcher fetcher,
@@ -27,15 +28,18 @@ public sealed partial class SegmentCache(
     private const long MaxInMemory = 16L << 20;
     private const int MaxShare = 8;
 
-    /// <summary>After this many reads from disk, a segment is loaded into memory again.</summary>
+    /// <summary>After this many reads from disk, a small segment is loaded into memory again.</summary>
     private const int PromoteAfter = 2;
 
-    private readonly ScanResistantCache<byte[]> _memory = new(options.Value.MemoryBytes, (key, bytes, gaveWay) =>
+    /// <summary>After this many reads from memory, a large segment is written to disk. The copies saved then outweigh the write.</summary>
+    private const int PopularAfter = 8;
+
+    private readonly ScanResistantCache<InMemory> _memory = new(options.Value.MemoryBytes, (key, held, gaveWay) =>
     {
         if (gaveWay)
         {
             metrics.Evicted("memory");
-            disk.Spill(key, bytes);
+            disk.Spill(key, held.Bytes);
         }
     });
     private readonly ConcurrentDictionary<string, SegmentFetch> _fetches = new();
@@ -70,17 +74,12 @@ public sealed partial class SegmentCache(
     }
 
     /// <summary>
-    /// Fetches the segment after <paramref name="sent"/> if a player is moving along its track: the one before is still in memory. Leaves
+    /// Fetches the segment after <paramref name="sent"/> if a player is moving along its track: the one before is still cached. Leaves
     /// half of the fetch slots to requests.
     /// </summary>
     public void ReadAhead(ServedObject sent)
     {
-        if (
-            sent.Neighbours is not ({ } before, { } after)
-            || after.Bytes > _maxInMemory
-            || IsCached(after)
-            || !_memory.Contains(before.Key)
-        )
+        if (sent.Neighbours is not ({ } before, { } after) || after.Bytes > _maxInMemory || IsCached(after) || !IsCached(before))
         {
             return;
         }
@@ -123,39 +122,54 @@ public sealed partial class SegmentCache(
         return fetch;
     }
 
-    private OpenSegment? OpenCached(ServedObject wanted)
+    /// <summary>Looks at the disk last in any case, because a segment that waits to be written moves there.</summary>
+    private OpenSegment? OpenCached(ServedObject wanted) =>
+        (SegmentSender.PrefersFile(wanted.Bytes) ? OpenOnDisk(wanted) : null) ?? OpenInMemory(wanted) ?? OpenOnDisk(wanted);
+
+    private OpenSegment? OpenInMemory(ServedObject wanted)
     {
-        if (_memory.TryGet(wanted.Key, out var bytes) || disk.TryGetPending(wanted.Key, out bytes))
+        var bytes = _memory.TryGet(wanted.Key, out var held) ? held.Bytes : null;
+        if (bytes is null && !disk.TryGetPending(wanted.Key, out bytes))
         {
-            metrics.Read("memory");
-            return new(bytes, null, null);
+            return null;
         }
 
-        if (!disk.TryOpen(wanted.Key, out var file, out var hits))
+        if (held is not null && SegmentSender.PrefersFile(wanted.Bytes) && Interlocked.Increment(ref held.Hits) == PopularAfter)
+        {
+            disk.Spill(wanted.Key, bytes);
+        }
+
+        metrics.Read("memory");
+        return new(bytes, null, null);
+    }
+
+    private OpenSegment? OpenOnDisk(ServedObject wanted)
+    {
+        if (!disk.TryOpen(wanted, out var file, out var hits))
         {
             return null;
         }
 
         metrics.Read("disk");
-        return hits != PromoteAfter || wanted.Bytes > _maxInMemory ? new(null, file, null)
+        return hits != PromoteAfter || wanted.Bytes > _maxInMemory || SegmentSender.PrefersFile(wanted.Bytes) ? new(null, file, null)
             : Promote(wanted, file) is { } promoted ? new(promoted, null, null)
             : null;
     }
 
     /// <summary>Loads a file into memory.</summary>
     /// <returns><see langword="null"/> if the file was truncated; it is then fetched again.</returns>
-    private byte[]? Promote(ServedObject wanted, SafeFileHandle file)
+    private byte[]? Promote(ServedObject wanted, FileStream file)
     {
         using (file)
         {
             var bytes = GC.AllocateUninitializedArray<byte>((int)wanted.Bytes);
-            if (RandomAccess.Read(file, bytes, 0) != bytes.Length)
+            if (RandomAccess.Read(file.SafeFileHandle, bytes, 0) != bytes.Length)
             {
                 disk.Remove(wanted.Key);
                 return null;
             }
 
-            _memory.TryAdd(wanted.Key, bytes, bytes.Length);
+            _memory.TryAdd(wanted.Key, new(bytes), bytes.Length);
             return bytes;
         }
     }
@@ -202,7 +216,7 @@ public sealed partial class SegmentCache(
     {
         if (isWhole && fetch.Memory is { } bytes)
         {
-            _memory.TryAdd(fetch.Object.Key, bytes, bytes.Length, isAhead);
+            _memory.TryAdd(fetch.Object.Key, new(bytes), bytes.Length, isAhead);
         }
         else if (isWhole)
         {
@@ -212,6 +226,13 @@ public sealed partial class SegmentCache(
         {
             DiskFolder.TryDelete(path);
         }
+    }
+
+    private sealed class InMemory(byte[] bytes)
+    {
+        public byte[] Bytes => bytes;
+
+        public int Hits;
     }
 
     private static partial class Log

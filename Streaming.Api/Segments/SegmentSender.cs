@@ -9,11 +9,16 @@ public static class SegmentSender
     /// <summary>Bytes per write to the connection: what the server holds in memory for a slow client.</summary>
     private const int Step = 256 * 1024;
 
+    /// <summary>Whether this many bytes are sent faster from a file than from memory.</summary>
+    public static bool PrefersFile(long length) => length is > Step and <= int.MaxValue;
+
     public static Task WriteAsync(HttpContext context, OpenSegment opened, long start, long length) =>
         opened.Memory is { } large && length > Step ? AppendAsync(context, large.AsMemory((int)start, (int)length))
         : opened.Memory is { } memory ? WriteMemoryAsync(context, memory, start, length)
-        : opened.File is { } file ? WriteFileAsync(context, file, start, length)
-        : WriteFetchAsync(context, opened.Fetch!, start, length);
+        : opened.File is not { } file ? WriteFetchAsync(context, opened.Fetch!, start, length)
+        : PrefersFile(length) && FileSender.Of(context) is { } sender
+            ? sender.SendAsync(context.Response, file, start, (int)length, context.RequestAborted)
+        : WriteFileAsync(context, file.SafeFileHandle, start, length);
 
     /// <summary>Sends cached bytes from where they are. With a copy into the connection's buffers, the rate is half.</summary>
     private static Task AppendAsync(HttpContext context, Memory<byte> bytes) =>

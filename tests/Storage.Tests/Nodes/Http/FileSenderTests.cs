@@ -6,8 +6,8 @@ using System.Threading.Channels;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
-using Storage.Node.Chunks;
 using Storage.Tests.Nodes.Logs;
+using VideoPlatform.ServiceDefaults;
 
 namespace Storage.Tests.Nodes.Http;
 

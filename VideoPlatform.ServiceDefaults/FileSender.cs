@@ -2,10 +2,11 @@ using System.IO.Pipelines;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
-namespace Storage.Node.Chunks;
+namespace VideoPlatform.ServiceDefaults;
 
 /// <summary>
 /// A connection's output that can also send a part of a file by sendfile, which Kestrel never uses (ADR 35). Kestrel counts these bytes as
