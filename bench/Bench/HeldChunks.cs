@@ -73,20 +73,19 @@ internal static class HeldChunks
         var seconds = session.Quick ? 1 : 3;
         await full.MeasureAsync("PUT", 8, 1, ct);
         await peer.MeasureAsync("PUT", 8, 1, ct);
-        List<double> ratios = [],
-            rates = [];
+        List<double> rates = [],
+            peers = [];
         for (var pair = 0; pair < (session.Quick ? 2 : 10); pair++)
         {
-            var (first, second) = pair % 2 == 0 ? (full, peer) : (peer, full);
-            var (a, b) = (await first.MeasureAsync("PUT", 8, seconds, ct), await second.MeasureAsync("PUT", 8, seconds, ct));
-            var (mine, its) = pair % 2 == 0 ? (a, b) : (b, a);
-            rates.Add(mine.PerSecond);
-            ratios.Add(mine.PerSecond / its.PerSecond);
+            foreach (var (target, results) in Session.InTurn(pair, [(full, rates), (peer, peers)]))
+            {
+                results.Add((await target.MeasureAsync("PUT", 8, seconds, ct)).PerSecond);
+            }
         }
 
         Session.Print(
             $"PUT 2 MiB, 8 clients, to the node with stored chunks: {new Figures(rates).Text("0")}/s, relative to the empty node "
-                + $"{new Figures(ratios).Text()} (aim {AimedRate})"
+                + $"{new Figures(rates.Zip(peers, (rate, other) => rate / other)).Text()} (aim {AimedRate})"
         );
     }
 

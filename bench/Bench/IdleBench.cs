@@ -49,6 +49,18 @@ internal static class IdleBench
             statements.ForEach(Session.Print);
         }
 
+        // The second minute still includes the compiling of code that runs for the first time, such as that for closing idle connections.
+        List<string> later = [];
+        while (later.Count < (session.Quick ? 1 : 4))
+        {
+            var spent = CpuSeconds();
+            await Task.Delay(period, TimeProvider.System, ct);
+            later.Add($"{100 * (CpuSeconds() - spent) / period.TotalSeconds:0.0}");
+        }
+
+        Session.Print($"% of a core in the following periods: {string.Join(", ", later)}");
         return uses[^1].Percent / AimPercent;
+
+        double CpuSeconds() => platform.Services.Sum(name => ProcessTimes.CpuSeconds(platform.Pid(name)).Total);
     }
 }

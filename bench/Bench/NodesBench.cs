@@ -38,10 +38,12 @@ internal static class NodesBench
             {
                 List<ChunkRate> nodes = [],
                     peers = [];
-                while (nodes.Count < (session.Quick ? 2 : 6))
+                for (var pair = 0; pair < (session.Quick ? 2 : 6); pair++)
                 {
-                    nodes.Add(await node.MeasureAsync(method, clients, seconds, ct));
-                    peers.Add(await nginx.MeasureAsync(method, clients, seconds, ct));
+                    foreach (var (target, rates) in Session.InTurn(pair, [(node, nodes), (nginx, peers)]))
+                    {
+                        rates.Add(await target.MeasureAsync(method, clients, seconds, ct));
+                    }
                 }
 
                 Figures ratio = new(nodes.Zip(peers, (one, peer) => one.PerSecond / peer.PerSecond));

@@ -35,10 +35,10 @@ internal static class PlaybackStartBench
             consoles = [];
         for (var pair = 0; pair < (session.Quick ? 5 : 50); pair++)
         {
-            var streamFirst = pair % 2 == 0;
-            plays.Add(streamFirst ? await OfStreamAsync(http, stream, ct) : 0);
-            gets.Add(await OfChunkAsync(http, chunk, ct));
-            plays[^1] = streamFirst ? plays[^1] : await OfStreamAsync(http, stream, ct);
+            foreach (var times in Session.InTurn(pair, [plays, gets]))
+            {
+                times.Add(await (times == plays ? OfStreamAsync(http, stream, ct) : OfChunkAsync(http, chunk, ct)));
+            }
         }
 
         var metadata = platform.Endpoint("storage-metadata").AbsoluteUri;
