@@ -122,7 +122,7 @@ public sealed partial class SegmentCache(
         return fetch;
     }
 
-    /// <summary>Looks at the disk last in any case, because a segment that waits to be written moves there.</summary>
+    /// <summary>The disk is always asked after memory too, because a segment can move there between the two lookups.</summary>
     private OpenSegment? OpenCached(ServedObject wanted) =>
         (SegmentSender.PrefersFile(wanted.Bytes) ? OpenOnDisk(wanted) : null) ?? OpenInMemory(wanted) ?? OpenOnDisk(wanted);
 

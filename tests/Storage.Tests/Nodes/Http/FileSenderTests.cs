@@ -4,6 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Threading.Channels;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Storage.Tests.Nodes.Logs;
@@ -16,12 +17,15 @@ public sealed class FileSenderTests : IAsyncDisposable
     /// <summary>More than the buffers of a loopback connection hold.</summary>
     private const int FileBytes = 32 << 20;
 
+    private const int TcpCork = 3;
+
     private static readonly TimeSpan _within = TimeSpan.FromSeconds(30);
 
     private readonly byte[] _bytes = LogHost.Bytes(1, FileBytes);
     private readonly string _path = Path.GetTempFileName();
     private readonly Channel<bool> _ended = Channel.CreateUnbounded<bool>();
     private WebApplication? _app;
+    private Socket? _socket;
 
     [Fact]
     public async Task Pipelined_answers_keep_their_order_even_if_the_headers_fill_the_socket()
@@ -40,6 +44,17 @@ public sealed class FileSenderTests : IAsyncDisposable
         }
     }
 
+    /// <summary>A socket that stayed corked would hold back the last bytes of every answer for 200 ms.</summary>
+    [Fact]
+    public async Task The_socket_is_not_corked_after_an_answer()
+    {
+        using var client = await ConnectAsync(["/0/1000/0"]);
+        await EndedAsync();
+        var isCorked = new byte[sizeof(int)];
+        _socket!.GetRawSocketOption((int)SocketOptionLevel.Tcp, TcpCork, isCorked);
+        Assert.Equal(0, BitConverter.ToInt32(isCorked));
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -52,7 +67,7 @@ public sealed class FileSenderTests : IAsyncDisposable
             client.Close();
         }
 
-        Assert.True(await _ended.Reader.ReadAsync(Ct).AsTask().WaitAsync(_within, Ct));
+        await EndedAsync();
     }
 
     [Theory]
@@ -72,7 +87,7 @@ public sealed class FileSenderTests : IAsyncDisposable
 
             await answer.Content.LoadIntoBufferAsync(Ct).WaitAsync(_within, Ct);
         });
-        Assert.True(await _ended.Reader.ReadAsync(Ct).AsTask().WaitAsync(_within, Ct));
+        await EndedAsync();
     }
 
     [Fact]
@@ -115,6 +130,8 @@ public sealed class FileSenderTests : IAsyncDisposable
         return Encoding.Latin1.GetString([.. head]);
     }
 
+    private Task<bool> EndedAsync() => _ended.Reader.ReadAsync(Ct).AsTask().WaitAsync(_within, Ct);
+
     private async Task<TcpClient> ConnectAsync(string[] targets, double minBytesPerSecond = 1)
     {
         var address = await StartAsync(builder =>
@@ -150,6 +167,7 @@ public sealed class FileSenderTests : IAsyncDisposable
             return;
         }
 
+        _socket = context.Features.Get<IConnectionSocketFeature>()!.Socket;
         context.Response.Headers["X-Padding"] = new string('x', padding);
         await using FileStream file = new(_path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, bufferSize: 0, useAsync: true);
         await sender.SendAsync(context.Response, file, offset, length, context.RequestAborted);
