@@ -69,10 +69,11 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
     {
         var times = KeyFrameSeconds();
         var first = Math.Max(0, times[0]);
+        var last = Video.SecondsOf(Enumerable.Range(0, Video.Count).LastOrDefault(Video.IsShown));
         return
         [
             .. PictureSamples
-                .Starts(first, Video.SecondsOf(Video.Count - 1) - first)
+                .Starts(first, last - first)
                 .Select(start => Math.Max(0, times[LastUntil(times, start)] + (2 * SeekToleranceSeconds))),
         ];
     }

@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using VideoPlatform.Media;
 using VideoPlatform.Media.Boxes;
@@ -49,6 +51,16 @@ public sealed class PartialSourceTests
         SourceFile source = new(path, (_, _, _) => Task.FromResult(Interlocked.Increment(ref requests)));
         Assert.NotNull((await PlanAsync(source, _indexed)).Layout);
         Assert.InRange(requests, 20, 25);
+    }
+
+    [Fact]
+    public async Task Samples_are_spread_over_the_part_that_the_edit_list_shows()
+    {
+        var content = await File.ReadAllBytesAsync(await SourceAsync(), Ct);
+        var edits = Box.Find(content, "moov/trak/edts/elst").Body;
+        BinaryPrimitives.WriteInt32BigEndian(MemoryMarshal.AsMemory(edits).Span[8..], 10_000); // milliseconds, of 50 s
+        var index = await Mp4Index.FetchAsync(new(await Sources.WriteAsync(content, "mp4")), Ct);
+        Assert.Equal([0, 2, 4, 6, 8], index!.SampleStarts().Select(start => (int)start).Distinct());
     }
 
     [Theory]
