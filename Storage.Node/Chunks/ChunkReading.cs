@@ -54,25 +54,24 @@ public sealed partial class ChunkReading(
         using (buffer)
         {
             var bytes = buffer.Payload(ChunkLimits.MaxBytes);
-            ChunkRoutes.RequireProgress(context);
-            if (SenderFor(context, found) is { } sender && ChunkLog.OpenVerified(found, bytes.Span) is { } file)
-            {
-                await using (file)
-                {
-                    Took(id, time.GetElapsedTime(started));
-                    Describe(context.Response, found);
-                    await sender.SendAsync(context.Response, file, found.PayloadAt, found.Length, ct);
-                    return Results.Empty;
-                }
-            }
-
-            if (Read(id, bytes.Span, out var refusal) is not { } entry)
+            var sender = SenderFor(context, found);
+            await using var file = sender is null ? null : found.Superblock.File.OpenForSending();
+            var entry = found;
+            if ((file is null || !ChunkLog.IsUnchanged(found, bytes.Span)) && (entry = Read(id, bytes.Span, out var refusal)) is null)
             {
                 return refusal;
             }
 
             Took(id, time.GetElapsedTime(started));
-            return await SendAsync(context, entry, bytes, ct);
+            ChunkRoutes.RequireProgress(context);
+            if (sender is null || file is null || entry != found) // compaction can have moved it to another file
+            {
+                return await SendAsync(context, entry, bytes, ct);
+            }
+
+            Describe(context.Response, entry);
+            await sender.SendAsync(context.Response, file, entry.PayloadAt, entry.Length, ct);
+            return Results.Empty;
         }
     }
 

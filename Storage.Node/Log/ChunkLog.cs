@@ -99,24 +99,19 @@ public sealed class ChunkLog : IAcceptorLog, IAsyncDisposable
         return null;
     }
 
-    /// <summary>Opens a chunk's superblock, if the chunk's bytes there still have the quick checksum of an earlier read.</summary>
+    /// <summary>Reads a chunk without keeping it, and compares it with the quick checksum of an earlier <see cref="Read"/>.</summary>
     /// <param name="scratch">At least as long as the chunk. Only its beginning is used.</param>
-    /// <returns><see langword="null"/> in every other case. <see cref="Read"/> then finds out what is wrong, if anything.</returns>
-    public static FileStream? OpenVerified(Entry entry, Span<byte> scratch)
+    /// <returns><see langword="false"/> also if that is not possible. <see cref="Read"/> then finds out why.</returns>
+    public static bool IsUnchanged(Entry entry, Span<byte> scratch)
     {
-        if (entry is not { IsCorrupt: false, QuickChecksum: not 0 and var known })
-        {
-            return null;
-        }
-
         try
         {
-            var isSound = ReadQuickChecksum(entry, scratch[..Math.Min(PieceBytes, entry.Length)]) == known;
-            return isSound ? entry.Superblock.File.OpenForSending() : null;
+            return entry is { IsCorrupt: false, QuickChecksum: not 0 and var known }
+                && ReadQuickChecksum(entry, scratch[..Math.Min(PieceBytes, entry.Length)]) == known;
         }
         catch (Exception exception) when (exception is IOException or ObjectDisposedException)
         {
-            return null;
+            return false;
         }
     }
 

@@ -134,7 +134,9 @@ public sealed partial class SegmentCache(
             return null;
         }
 
-        if (held is not null && SegmentSender.PrefersFile(wanted.Bytes) && Interlocked.Increment(ref held.Hits) == PopularAfter)
+        // Again at each doubling, in case the write was dropped or the file evicted.
+        var hits = held is null ? 0 : Interlocked.Increment(ref held.Hits);
+        if (SegmentSender.PrefersFile(wanted.Bytes) && hits >= PopularAfter && int.IsPow2(hits))
         {
             disk.Spill(wanted.Key, bytes);
         }

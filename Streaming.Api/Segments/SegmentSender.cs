@@ -9,8 +9,11 @@ public static class SegmentSender
     /// <summary>Bytes per write to the connection: what the server holds in memory for a slow client.</summary>
     private const int Step = 256 * 1024;
 
+    /// <summary>A client gets the time for all these bytes in advance. One that stops reading must not keep a file open for days.</summary>
+    private const int MaxSentFromFile = 16 << 20;
+
     /// <summary>Whether this many bytes are sent faster from a file than from memory.</summary>
-    public static bool PrefersFile(long length) => length is > Step and <= int.MaxValue;
+    public static bool PrefersFile(long length) => length is > Step and <= MaxSentFromFile;
 
     public static Task WriteAsync(HttpContext context, OpenSegment opened, long start, long length) =>
         opened.Memory is { } large && length > Step ? AppendAsync(context, large.AsMemory((int)start, (int)length))

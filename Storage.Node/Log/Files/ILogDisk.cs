@@ -35,7 +35,7 @@ public interface ILogFile : IDisposable
 
     /// <summary>Opens the file once more, for sendfile. It stays readable if compaction deletes it.</summary>
     /// <returns><see langword="null"/> if that is not possible.</returns>
-    FileStream? OpenForSending() => null;
+    FileStream? OpenForSending();
 
     /// <exception cref="DiskFullException">Part of the data may have been written.</exception>
     void Write(IReadOnlyList<ReadOnlyMemory<byte>> buffers, long offset);

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Storage.Node;
 using Storage.Node.Chunks;
 using Storage.Node.Log;
 using Storage.Protocol;
+using Storage.Tests.Nodes.Disks;
 using Storage.Tests.Nodes.Logs;
 
 namespace Storage.Tests.Nodes.Http;
@@ -140,21 +140,22 @@ public sealed class ReadTests(NodeHost node) : IClassFixture<NodeHost>
     }
 
     [Fact]
-    public async Task Only_a_chunk_that_was_just_verified_is_opened_for_sending()
+    public async Task A_whole_large_chunk_is_sent_from_its_file_if_that_can_be_opened()
     {
-        var bytes = LogHost.Bytes(78, 300_000);
-        var id = await StoreAsync(bytes);
-        var (entry, scratch) = (node.Services.GetRequiredService<NodeStore>().Log.Find(id)!, new byte[bytes.Length]);
-        Assert.Null(ChunkLog.OpenVerified(entry, scratch)); // its SHA-256 has not been compared yet
+        MemoryDisk disk = new(); // its files cannot
+        await using NodeHost own = new() { Disk = disk };
+        await own.StartAsync();
+        var large = LogHost.Bytes(78, 300_000);
+        using var storedLarge = await own.PutAsync("large", large);
+        using var storedSmall = await own.PutAsync("small", _bytes);
 
-        Assert.Equal(bytes, await node.Client.GetByteArrayAsync("/chunk/" + id));
-        await using var file = ChunkLog.OpenVerified(entry, scratch);
-        Assert.NotNull(file);
-        using var part = await node.SendAsync(HttpMethod.Get, "/chunk/" + id, ("Range", "bytes=1000-"));
-        Assert.Equal(bytes[1000..], await part.Content.ReadAsByteArrayAsync());
+        Assert.Equal(_bytes, await own.Client.GetByteArrayAsync("/chunk/small"));
+        using var part = await own.SendAsync(HttpMethod.Get, "/chunk/large", ("Range", "bytes=1000-"));
+        Assert.Equal(large[1000..], await part.Content.ReadAsByteArrayAsync());
+        Assert.Equal(0, disk.OpensForSending);
 
-        await node.FlipAsync(bytes[^20..]);
-        Assert.Null(ChunkLog.OpenVerified(entry, scratch));
+        Assert.Equal(large, await own.Client.GetByteArrayAsync("/chunk/large"));
+        Assert.Equal(1, disk.OpensForSending);
     }
 
     [Fact]
