@@ -25,7 +25,7 @@ public static class SegmentSender
 
     /// <summary>Sends cached bytes from where they are. With a copy into the connection's buffers, the rate is half.</summary>
     private static Task AppendAsync(HttpContext context, Memory<byte> bytes) =>
-        TransportMemory.SendAsync(context.Response, () => new CachedBytes(bytes), context.RequestAborted);
+        TransportMemory.SendAsync(context.Response, bytes, context.RequestAborted);
 
     private static async Task WriteMemoryAsync(HttpContext context, byte[] bytes, long start, long length)
     {
@@ -89,12 +89,5 @@ public static class SegmentSender
         {
             context.Abort(); // the status is sent; after a broken connection the client resumes by Range
         }
-    }
-
-    private sealed class CachedBytes(Memory<byte> bytes) : IMemoryOwner<byte>
-    {
-        public Memory<byte> Memory => bytes;
-
-        public void Dispose() { }
     }
 }
