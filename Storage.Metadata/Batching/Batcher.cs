@@ -5,7 +5,14 @@ namespace Storage.Metadata.Batching;
 /// <param name="MaxWeight">The item that reaches this weight is the last of its batch.</param>
 /// <param name="Linger">How long a batch can wait for up to eight expected callers. For more, it waits in proportion.</param>
 /// <param name="AlwaysLingers">Whether every batch waits that long unless it is full. For callers that are in no hurry.</param>
-internal sealed record BatchLimits(int MaxItems, int MaxWeight = int.MaxValue, TimeSpan Linger = default, bool AlwaysLingers = false);
+/// <param name="HalvedFrom">A batch of this many items is worked on in two concurrent halves. For work that uses only one core.</param>
+internal sealed record BatchLimits(
+    int MaxItems,
+    int MaxWeight = int.MaxValue,
+    TimeSpan Linger = default,
+    bool AlwaysLingers = false,
+    int HalvedFrom = int.MaxValue
+);
 
 /// <summary>
 /// Combines concurrent calls into batches that share a round trip and an fsync. One batch runs at a time, and the next fills up meanwhile.
@@ -30,7 +37,8 @@ internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
 
     /// <param name="work">Returns results in the order of the items. Its token is the service's, not a caller's.</param>
     /// <param name="isOfOne">
-    /// Whether one item can have caused a failure. Each item is then retried alone, so that the others can succeed.
+    /// Whether one item can have caused a failure. Each item is then retried alone, so that the others can succeed. That includes the
+    /// items of a half that did not fail.
     /// </param>
     /// <param name="weightOf">See <see cref="BatchLimits.MaxWeight"/>.</param>
     public Batcher(
@@ -111,7 +119,7 @@ internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
     {
         try
         {
-            var results = await _work([.. batch.Select(waiting => waiting.Item)], _stop.Token);
+            var results = await ResultsAsync([.. batch.Select(waiting => waiting.Item)]);
             // Counted before the callers get their results, because they could return immediately and count twice.
             _expected = _bounds.Linger > TimeSpan.Zero ? Math.Max(batch.Count + _waiting.Reader.Count, _expected * 3 / 4) : 0;
             for (var i = 0; i < batch.Count; i++)
@@ -133,6 +141,17 @@ internal sealed class Batcher<TItem, TResult> : IAsyncDisposable
                 waiting.Result.TrySetException(exception);
             }
         }
+    }
+
+    private async Task<IReadOnlyList<TResult>> ResultsAsync(TItem[] items)
+    {
+        if (items.Length < _bounds.HalvedFrom)
+        {
+            return await _work(items, _stop.Token);
+        }
+
+        var halves = await Task.WhenAll(items.Chunk((items.Length + 1) / 2).Select(half => _work(half, _stop.Token)));
+        return [.. halves.SelectMany(half => half)];
     }
 
     private sealed record Waiting(TItem Item)

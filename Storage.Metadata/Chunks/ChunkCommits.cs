@@ -99,13 +99,13 @@ internal sealed partial class ChunkCommits(
         using var limited = ct.Within(_decidedWithin);
         try
         {
-            var proposal = await _proposer.ProposeAsync(
-                proposed.ChunkId,
-                proposed.ToValue(),
-                [.. acceptors.Select(peers.Of)],
-                isFirst,
-                limited.Token
-            );
+            var value = proposed.ToValue();
+            var proposal = await _proposer.ProposeAsync(proposed.ChunkId, value, [.. acceptors.Select(peers.Of)], isFirst, limited.Token);
+            if (proposal.Value == value)
+            {
+                return (proposed, proposal.Ballot);
+            }
+
             if (ChunkDecision.TryParse(proposal.Value, out var chosen))
             {
                 return (chosen, proposal.Ballot);

@@ -40,7 +40,7 @@ internal sealed class DecisionStore : IAsyncDisposable
         """;
 
     /// <summary>The first write of a commit. It can wait as long as a commit takes, so that two groups of callers become one.</summary>
-    private static readonly BatchLimits _queryLimits = new(MaxItems: 64, Linger: TimeSpan.FromMilliseconds(16));
+    private static readonly BatchLimits _queryLimits = new(MaxItems: 64, Linger: TimeSpan.FromMilliseconds(16), HalvedFrom: 24);
 
     private static readonly BatchLimits _recordLimits = _queryLimits with { Linger = TimeSpan.FromMilliseconds(4) };
 

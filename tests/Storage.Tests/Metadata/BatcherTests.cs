@@ -17,12 +17,7 @@ public sealed class BatcherTests : IAsyncDisposable
     private readonly Batcher<int, int> _batcher;
     private Task[] _waiting = [];
 
-    public BatcherTests() => _batcher = new(new(MaxItems: 8, Linger: _linger), _time, async (items, ct) =>
-        {
-            _begun.Writer.TryWrite(items);
-            await _ends.WaitAsync(ct);
-            return items;
-        });
+    public BatcherTests() => _batcher = new(new(MaxItems: 8, Linger: _linger), _time, EchoAsync);
 
     [Fact]
     public async Task A_lone_caller_never_waits()
@@ -77,6 +72,22 @@ public sealed class BatcherTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_halves_of_a_large_batch_run_together_and_each_caller_gets_its_own_result()
+    {
+        await using Batcher<int, int> batcher = new(
+            new(MaxItems: 5, Linger: _linger, AlwaysLingers: true, HalvedFrom: 5),
+            _time,
+            EchoAsync
+        );
+        var calls = Task.WhenAll(Enumerable.Range(0, 5).Select(item => batcher.DoAsync(item, Ct)));
+
+        Assert.Equal([0, 1, 2], await NextBatchAsync());
+        Assert.Equal([3, 4], await NextBatchAsync());
+        _ends.Release(2);
+        Assert.Equal(Enumerable.Range(0, 5), await calls.WaitAsync(_within, Ct));
+    }
+
+    [Fact]
     public async Task Batches_do_not_belong_to_the_trace_of_the_request_that_created_the_batcher()
     {
         using var request = new Activity("request").Start();
@@ -91,6 +102,13 @@ public sealed class BatcherTests : IAsyncDisposable
     {
         await _batcher.DisposeAsync();
         _ends.Dispose();
+    }
+
+    private async Task<IReadOnlyList<int>> EchoAsync(IReadOnlyList<int> items, CancellationToken ct)
+    {
+        _begun.Writer.TryWrite(items);
+        await _ends.WaitAsync(ct);
+        return items;
     }
 
     private async Task OneAnsweredAndTwoWaitingAsync()

@@ -173,7 +173,24 @@ public sealed class CommitTests(Servers servers)
         Assert.Equal([1L], await host.QueryAsync("select count(*) from chunk_placements", row => row.GetInt64(0)));
     }
 
-    /// <summary>The calls wait behind a locked table, so that they then share a statement.</summary>
+    /// <summary>A large batch is two concurrent statements, and both have each of the chunks.</summary>
+    [Fact]
+    public async Task Of_rivals_in_both_halves_of_a_batch_one_fixes_the_acceptors_and_one_is_recorded()
+    {
+        await using var host = await MetadataHost.StartAsync(servers, Ct);
+        var video = await host.CreateVideoAsync();
+        var store = host.Get<DecisionStore>();
+
+        var known = await TogetherAsync(host, 64, i => store.KnownAsync($"c{i % 3}", video, [$"acceptor-{i}"], Ct));
+        var records = await TogetherAsync(host, 64, i => store.RecordAsync(RivalDecision(video, i), i + 1, Ct));
+
+        var firsts = known.Index().Where(one => one.Item.IsMine).Select(one => one.Index).OrderBy(i => i % 3).ToList();
+        var stored = await host.QueryAsync("select sequence from chunk_decisions order by chunk_id", row => row.GetInt32(0));
+        Assert.Equal([0, 1, 2], firsts.Select(i => i % 3));
+        Assert.Equal(Enumerable.Range(0, 64).Select(i => $"acceptor-{firsts[i % 3]}"), known.Select(one => one.Acceptors![0]));
+        Assert.Equal(Enumerable.Range(0, 64).Select(i => stored[i % 3]), records.Select(record => record.Recorded.Sequence));
+    }
+
     [Fact]
     public async Task Of_rivals_in_one_statement_one_fixes_the_acceptors_and_one_is_recorded()
     {
@@ -181,14 +198,8 @@ public sealed class CommitTests(Servers servers)
         var video = await host.CreateVideoAsync();
         var store = host.Get<DecisionStore>();
 
-        var known = await TogetherAsync(i => store.KnownAsync($"c{i % 3}", video, [$"acceptor-{i}"], Ct));
-        var records = await TogetherAsync(i =>
-            store.RecordAsync(
-                new($"c{i % 3}", video, i, 1, Checksum.HexOf(_bytes), RedundancyMode.Replication, ["n"], ["u"], null),
-                i + 1,
-                Ct
-            )
-        );
+        var known = await TogetherAsync(host, 12, i => store.KnownAsync($"c{i % 3}", video, [$"acceptor-{i}"], Ct));
+        var records = await TogetherAsync(host, 12, i => store.RecordAsync(RivalDecision(video, i), i + 1, Ct));
 
         Assert.Equal(
             Enumerable.Range(0, 12).Select(i => (i < 3, $"acceptor-{i % 3}")),
@@ -196,16 +207,6 @@ public sealed class CommitTests(Servers servers)
         );
         Assert.Equal(Enumerable.Range(0, 12).Select(i => i % 3), records.Select(record => record.Recorded.Sequence));
         Assert.Equal([1L, 2L, 3L], await host.QueryAsync("select ballot from chunk_decisions order by chunk_id", row => row.GetInt64(0)));
-
-        async Task<T[]> TogetherAsync<T>(Func<int, Task<T>> call)
-        {
-            await using var connection = await host.Source.OpenConnectionAsync(Ct);
-            await using var transaction = await connection.BeginTransactionAsync(Ct);
-            await connection.ExecuteAsync("lock table chunk_decisions", [], Ct);
-            var calls = Task.WhenAll(Enumerable.Range(0, 12).Select(call));
-            await transaction.CommitAsync(Ct);
-            return await calls;
-        }
     }
 
     /// <summary>Postgres sends a statement's rows although its transaction then fails.</summary>
@@ -454,5 +455,19 @@ public sealed class CommitTests(Servers servers)
             row => (row.GetInt64(0), row.GetInt32(1))
         );
         Assert.Equal(Enumerable.Repeat((1L, ChunkLimits.Acceptors), Videos), groups);
+    }
+
+    private static ChunkDecision RivalDecision(string video, int i) =>
+        new($"c{i % 3}", video, i, 1, Checksum.HexOf(_bytes), RedundancyMode.Replication, ["n"], ["u"], null);
+
+    /// <summary>The calls wait behind a locked table, so that they then share a batch.</summary>
+    private static async Task<T[]> TogetherAsync<T>(MetadataHost host, int count, Func<int, Task<T>> call)
+    {
+        await using var connection = await host.Source.OpenConnectionAsync(Ct);
+        await using var transaction = await connection.BeginTransactionAsync(Ct);
+        await connection.ExecuteAsync("lock table chunk_decisions", [], Ct);
+        var calls = Task.WhenAll(Enumerable.Range(0, count).Select(call));
+        await transaction.CommitAsync(Ct);
+        return await calls;
     }
 }
