@@ -97,7 +97,7 @@ internal sealed class VideoListSql
                 "s.matches"
             ),
             (true, _) when lookup == WordLookup.FewInIndex && !IsNarrowed => (
-                $"({Sorted()}) s join videos v on v.id = s.video_id",
+                $"({Sorted(after, most)}) s join videos v on v.id = s.video_id",
                 Key,
                 "s.matches"
             ),
@@ -155,10 +155,13 @@ internal sealed class VideoListSql
             ? Matching(Words)
             : $"select i.*, o.{Column} from ({Matching(Words)}) i join video_order o on o.video_id = i.video_id";
 
-    /// <summary>Sorts the matches before their videos are read, so that only those of the page are.</summary>
-    private string Sorted() =>
-        $"select m.video_id{(Column is null ? "" : $", m.{Column}")}, count(*) over () as matches from ({Indexed()}) m "
-        + $"order by {Order("m", "m.video_id")}";
+    /// <summary>Chooses the page among the matches before any video is read. With a limit, Postgres need not sort all of them.</summary>
+    private string Sorted(VideoPosition? after, int most) =>
+        $"""
+            with m as materialized (select i.video_id{(Column is null ? "" : $", i.{Column}")} from ({Indexed()}) i)
+            select m.*, (select count(*) from m) as matches from m where {After(after, "m", "m.video_id")}
+            order by {Order("m", "m.video_id")} limit {most}
+            """;
 
     private string Ranked(string videos)
     {

@@ -265,6 +265,11 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
             var list = await ListAsync($"q=rare&sort={sort}");
             Assert.Equal((order, 3), (string.Join(' ', Titles(list)), list.GetProperty("total").GetInt32()));
             Assert.Equal(20, Titles(await ListAsync($"q=early&sort={sort}")).Count);
+
+            var first = await ListAsync($"q=rare&sort={sort}&limit=1");
+            var rest = await ListAsync($"q=rare&sort={sort}&limit=2&after={first.GetProperty("next").GetString()}");
+            Assert.Equal(order, string.Join(' ', [.. Titles(first), .. Titles(rest)]));
+            Assert.All([first, rest], page => Assert.Equal(3, page.GetProperty("total").GetInt32()));
         }
 
         await _store.ExecuteAsync("analyze");
