@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Text;
 
 namespace VideoPlatform.Media.Boxes;
 
@@ -19,7 +20,9 @@ internal sealed class SampleTable
         var tables = Box.Find(track, "mdia/minf/stbl").Body;
         var sizes = Box.Find(tables, "stsz");
         var (size, count) = (Word(sizes, 1), Word(sizes, 2));
-        Ensure(count > 0 && count <= maxSamples && Word(Box.Find(tables, "stsd"), 1) == 1);
+        var descriptions = Box.Find(tables, "stsd");
+        Ensure(count > 0 && count <= maxSamples && Word(descriptions, 1) == 1 && descriptions.Body.Length >= 16);
+        Coding = Encoding.Latin1.GetString(descriptions.Body.Span[12..16]);
         (Sizes, Times) = (new int[count], new long[count]);
         Durations = Expand(Box.Find(tables, "stts"), count);
         var reordering = Box.TryFind(tables, "ctts") is { } ctts ? Expand(ctts, count) : new int[count];
@@ -45,6 +48,9 @@ internal sealed class SampleTable
     }
 
     public bool IsVideo { get; }
+
+    /// <summary>The type of the sample entry, such as <c>avc1</c>.</summary>
+    public string Coding { get; }
 
     public int Count => Sizes.Length;
 

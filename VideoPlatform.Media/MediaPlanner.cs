@@ -70,21 +70,13 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         try
         {
             var prober = new SourceProbe(ffmpeg, settings, workDir);
-            var probing = prober.ProbeUploadAsync(source.Path, ct);
-            var starts = mp4.SampleStarts();
-            await Task.WhenAll(source.FetchAsync(mp4.RangesAt(starts, PictureSamples.Packets), ct), probing);
-            var probe = await probing;
-            if (!Mp4Times.Supports(mp4, probe))
-            {
-                return null;
-            }
-
-            var indexing = Mp4Times.ReadAsync(mp4, prober, source, probe, settings.MaxFrames, ct);
-            var sampling = PictureSamples.ReadAsync(prober, source.Path, probe, starts, ct);
+            await ContentSniffer.CheckAsync(source.Path, ct); // before ffprobe parses the index
+            var indexing = Mp4Times.ReadAsync(mp4, prober, source, settings.MaxFrames, ct);
+            var sampling = PictureSamples.ReadAsync(prober, source, mp4, ct);
             await Task.WhenAll(sampling, indexing);
             if (
                 await sampling is not { HasErrors: false, IsInterlaced: false } samples
-                || await indexing is not { Frames: { Repeated: 0, Strays: 0 } } index
+                || await indexing is not (var probe, { Frames: { Repeated: 0, Strays: 0 } } index)
             )
             {
                 return null;

@@ -22,8 +22,11 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
     /// <summary>The demuxer seeks by decode times, so this near to a key frame it can choose the neighbour.</summary>
     private const double SeekToleranceSeconds = 0.2;
 
+    /// <summary>H.264, HEVC (also with Dolby Vision) and AAC, which have one frame in each sample.</summary>
+    private static readonly string[] _codings = ["avc1", "avc3", "hvc1", "hev1", "dvh1", "dvhe", "mp4a"];
+
     /// <summary>Fetches everything but the media data, and as much of that as a probe reads.</summary>
-    /// <returns><see langword="null"/> for other containers, and for fragmented, unusual or malformed files.</returns>
+    /// <returns><see langword="null"/> for other containers and codecs, and for fragmented, unusual or malformed files.</returns>
     public static async Task<Mp4Index?> FetchAsync(SourceFile source, CancellationToken ct)
     {
         // Without a buffer, which would keep the zeros of what is fetched later.
@@ -49,7 +52,10 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
         }
 
         var tracks = ReadTracks(movie);
-        if (tracks.Values.Count(track => track.IsVideo) != 1 || tracks.Values.Any(track => track.EndOf(track.Count) > mediaEnd))
+        if (
+            tracks.Values.Count(track => track.IsVideo) != 1
+            || tracks.Values.Any(track => track.EndOf(track.Count) > mediaEnd || !_codings.Contains(track.Coding))
+        )
         {
             return null;
         }
@@ -58,7 +64,12 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
         return index;
     }
 
-    public SampleTable Video { get; } = Tracks.Values.Single(track => track.IsVideo);
+    public int VideoStream { get; } = Tracks.Single(track => track.Value.IsVideo).Key;
+
+    public SampleTable Video => Tracks[VideoStream];
+
+    /// <summary>The time of the last sample that any track shows, in seconds.</summary>
+    public double LastSeconds => Tracks.Values.Max(LastSecondsOf);
 
     private long ProbedBytes => Tracks.Values.Max(track => track.EndOf(ReadAhead));
 
@@ -69,11 +80,10 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
     {
         var times = KeyFrameSeconds();
         var first = Math.Max(0, times[0]);
-        var last = Video.SecondsOf(Enumerable.Range(0, Video.Count).LastOrDefault(Video.IsShown));
         return
         [
             .. PictureSamples
-                .Starts(first, last - first)
+                .Starts(first, LastSecondsOf(Video) - first)
                 .Select(start => Math.Max(0, times[LastUntil(times, start)] + (2 * SeekToleranceSeconds))),
         ];
     }
@@ -87,6 +97,9 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
             .Select(start => Video.SyncSamples[LastUntil(times, start)])
             .Select(key => (Video.Offsets[key], Video.EndOf(key + pictures)));
     }
+
+    private static double LastSecondsOf(SampleTable track) =>
+        track.SecondsOf(Enumerable.Range(0, track.Count).LastOrDefault(track.IsShown));
 
     private double[] KeyFrameSeconds() => Array.ConvertAll(Video.SyncSamples, Video.SecondsOf);
 

@@ -11,42 +11,26 @@ internal static class Mp4Times
 {
     private const int FirstPackets = 400;
 
-    /// <summary>Whether each stream has a table, and a codec with one frame in each sample.</summary>
-    public static bool Supports(Mp4Index index, IMediaAnalysis probe) =>
-        probe is { Demuxer: "mov", Video: { CodecName: "h264" or "hevc", IsInterlaced: false } video }
-        && probe.Audio.All(audio => audio.CodecName == "aac")
-        && index.Tracks.GetValueOrDefault(video.Index) == index.Video
-        && index.Tracks.Keys.ToHashSet().SetEquals([video.Index, .. probe.Audio.Select(audio => audio.Index)]);
-
+    /// <summary>Probes the source. The same process reports the packets, because ffprobe needs long to open a large index.</summary>
     /// <returns><see langword="null"/> if ffprobe reads the file differently.</returns>
-    public static async Task<SourceIndex?> ReadAsync(
+    public static async Task<(IMediaAnalysis Probe, SourceIndex Index)?> ReadAsync(
         Mp4Index index,
         SourceProbe prober,
         SourceFile source,
-        IMediaAnalysis probe,
         int maxFrames,
         CancellationToken ct
     )
     {
         // ffmpeg takes a picture's duration from its bytes. Only that of the last one matters.
-        var (video, tail) = (probe.Video!, Math.Max(0, probe.DurationSeconds - 1));
+        var tail = Math.Max(0, index.LastSeconds - 1);
         await source.FetchAsync(index.RangesAt([tail], index.Video.Count), ct);
-        var reported = index.Tracks.Keys.ToDictionary(stream => stream, _ => new Dictionary<int, Packet>());
-        await prober.ReadAsync(
-            source.Path,
-            probe.Demuxer,
-            ["-read_intervals", $"%+#{FirstPackets},{tail:0.###}%", "-show_entries", "packet=stream_index,pts,duration,pos,flags"],
-            fields =>
-            {
-                if (fields.Length >= 5 && int.TryParse(fields[0], out var stream) && index.Tracks.TryGetValue(stream, out var track))
-                {
-                    var sample = Array.BinarySearch(track.Offsets, Number(fields[3]) ?? -1);
-                    reported[stream][sample] = new(Number(fields[1]), Number(fields[2]) ?? 0, !fields[4].Contains('D'));
-                }
-            },
-            ct
-        );
-        if (!index.Tracks.All(track => Agrees(track.Value, reported[track.Key])))
+        var (probe, packets) = await prober.ProbeWithPacketsAsync(source.Path, $"%+#{FirstPackets},{tail:0.###}%", ct);
+        var reported = index.Tracks.Keys.ToDictionary(stream => stream, _ => new Dictionary<int, ProbedPacket>());
+        foreach (var packet in packets.Where(packet => index.Tracks.ContainsKey(packet.StreamIndex)))
+        {
+            reported[packet.StreamIndex][Array.BinarySearch(index.Tracks[packet.StreamIndex].Offsets, packet.Pos ?? -1)] = packet;
+        }
+        if (!HasSameStreams(index, probe) || !index.Tracks.All(track => Agrees(track.Value, reported[track.Key])))
         {
             return null;
         }
@@ -58,28 +42,30 @@ internal static class Mp4Times
             foreach (var sample in Enumerable.Range(0, track.Count).Where(track.IsShown))
             {
                 var duration = reported[stream].GetValueOrDefault(sample)?.Duration ?? track.Durations[sample];
-                times.Add(track.Times[sample], duration, keep: stream == video.Index);
+                times.Add(track.Times[sample], duration, keep: stream == index.VideoStream);
             }
             times.Complete();
         }
 
-        var (pictures, timeBase) = (index.Video, streams[video.Index].Base);
+        var (pictures, timeBase) = (index.Video, streams[index.VideoStream].Base);
         var keyFrames = pictures.SyncSamples.Where(pictures.IsShown).Select(sample => timeBase.ToTicks(pictures.Times[sample]));
-        return SourceIndex.Of(probe, streams, keyFrames);
+        return (probe, SourceIndex.Of(probe, streams, keyFrames));
     }
 
-    private static bool Agrees(SampleTable track, Dictionary<int, Packet> reported)
+    private static bool HasSameStreams(Mp4Index index, IMediaAnalysis probe) =>
+        probe is { Demuxer: "mov", Video: { CodecName: "h264" or "hevc", IsInterlaced: false } video }
+        && probe.Audio.All(audio => audio.CodecName == "aac")
+        && video.Index == index.VideoStream
+        && index.Tracks.Keys.ToHashSet().SetEquals([video.Index, .. probe.Audio.Select(audio => audio.Index)]);
+
+    private static bool Agrees(SampleTable track, Dictionary<int, ProbedPacket> reported)
     {
         var shown = Enumerable.Range(0, track.Count).Where(track.IsShown);
         return reported.Keys.All(sample => sample >= 0) // negative: the table has no sample at the packet's position
             && reported.ContainsKey(shown.FirstOrDefault(-1))
             && reported.ContainsKey(shown.Last())
             && reported.All(each =>
-                track.IsShown(each.Key) ? each.Value.IsShown && each.Value.Time == track.Times[each.Key] : !each.Value.IsShown
+                track.IsShown(each.Key) ? each.Value.IsShown && each.Value.Pts == track.Times[each.Key] : !each.Value.IsShown
             );
     }
-
-    private static long? Number(string text) => long.TryParse(text, out var number) ? number : null;
-
-    private sealed record Packet(long? Time, long Duration, bool IsShown);
 }

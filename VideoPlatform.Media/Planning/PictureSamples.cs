@@ -15,7 +15,7 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
     private const int Points = 20;
 
     /// <summary>Number of packets to read at each point. A decoder can hold back the first picture.</summary>
-    public const int Packets = 2;
+    private const int Packets = 2;
 
     /// <summary>Number of packets to read from the beginning if seeking finds no key frame.</summary>
     private const int FirstPackets = 100;
@@ -34,13 +34,22 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
 
     /// <exception cref="MediaUnusableException">No picture can be decoded.</exception>
     public static Task<PictureSamples> ReadAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct) =>
-        ReadAsync(prober, path, probe, Starts(probe.StartSeconds, probe.DurationSeconds), ct);
+        ReadAsync(prober, path, probe.Demuxer, probe.Video!.Index, Starts(probe.StartSeconds, probe.DurationSeconds), ct);
 
+    /// <summary>Fetches and reads the pictures that an index points to. This needs no probe, so it can run beside one.</summary>
     /// <exception cref="MediaUnusableException">No picture can be decoded.</exception>
-    public static async Task<PictureSamples> ReadAsync(
+    public static async Task<PictureSamples> ReadAsync(SourceProbe prober, SourceFile source, Mp4Index index, CancellationToken ct)
+    {
+        var starts = index.SampleStarts();
+        await source.FetchAsync(index.RangesAt(starts, Packets), ct);
+        return await ReadAsync(prober, source.Path, "mov", index.VideoStream, starts, ct);
+    }
+
+    private static async Task<PictureSamples> ReadAsync(
         SourceProbe prober,
         string path,
-        IMediaAnalysis probe,
+        string demuxer,
+        int stream,
         IEnumerable<double> starts,
         CancellationToken ct
     )
@@ -72,10 +81,10 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
         Task<string> ReadIntervalsAsync(string intervals) =>
             prober.ReadAsync(
                 path,
-                probe.Demuxer,
+                demuxer,
                 [
                     "-select_streams",
-                    $"{probe.Video!.Index}",
+                    $"{stream}",
                     "-read_intervals",
                     intervals,
                     "-show_entries",

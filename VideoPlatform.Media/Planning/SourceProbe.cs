@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using FFMpegCore;
 using VideoPlatform.Media.Ffmpeg;
 
@@ -42,15 +43,30 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
     }
 
     public Task<IMediaAnalysis> ProbeAsync(string path, string? demuxer, CancellationToken ct) =>
-        AnalyseAsync(
-            ffmpeg,
-            FfmpegCommand.Of(settings, Arguments(path, demuxer), workDir, path) with
-            {
-                Tool = "ffprobe",
-                TotalTimeout = TimeSpan.FromSeconds(settings.StallTimeoutSeconds),
-            },
-            ct
-        );
+        AnalyseAsync(ffmpeg, CommandOf(path, Arguments(path, demuxer)), ct);
+
+    /// <summary>Like <see cref="ProbeUploadAsync"/>, for a file that <see cref="ContentSniffer"/> has checked.</summary>
+    /// <param name="intervals">The packets to report, as for ffprobe's <c>-read_intervals</c>.</param>
+    /// <exception cref="MediaUnusableException">The file cannot become a video, or the intervals have too many packets.</exception>
+    public async Task<(IMediaAnalysis Probe, IReadOnlyList<ProbedPacket> Packets)> ProbeWithPacketsAsync(
+        string path,
+        string intervals,
+        CancellationToken ct
+    )
+    {
+        var command = CommandOf(path, ["-read_intervals", intervals, "-show_entries", ProbedPacket.Entries, .. Arguments(path, null)]);
+        var json = await PrintAsync(ffmpeg, command, ct);
+        var probe = Parse(json, FFProbe.FromJson);
+        Check(probe);
+        return (probe, Parse(json, text => JsonSerializer.Deserialize(text, ProbeJson.Default.ProbedPackets)!.Packets ?? []));
+    }
+
+    private FfmpegCommand CommandOf(string path, IReadOnlyList<string> arguments) =>
+        FfmpegCommand.Of(settings, arguments, workDir, path) with
+        {
+            Tool = "ffprobe",
+            TotalTimeout = TimeSpan.FromSeconds(settings.StallTimeoutSeconds),
+        };
 
     /// <summary>Runs ffprobe and passes on the fields of each line that it prints.</summary>
     /// <returns>The end of its error messages.</returns>
@@ -90,7 +106,10 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
 
     /// <param name="command">An ffprobe command that prints <see cref="Entries"/>.</param>
     /// <exception cref="MediaUnusableException">FFMpegCore cannot parse the output, or ffprobe ran out of memory.</exception>
-    public static async Task<IMediaAnalysis> AnalyseAsync(FfmpegRunner ffmpeg, FfmpegCommand command, CancellationToken ct)
+    public static async Task<IMediaAnalysis> AnalyseAsync(FfmpegRunner ffmpeg, FfmpegCommand command, CancellationToken ct) =>
+        Parse(await PrintAsync(ffmpeg, command, ct), FFProbe.FromJson);
+
+    private static async Task<string> PrintAsync(FfmpegRunner ffmpeg, FfmpegCommand command, CancellationToken ct)
     {
         var json = new StringBuilder();
         try
@@ -121,9 +140,14 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
                 messages
             );
         }
+        return json.ToString();
+    }
+
+    private static T Parse<T>(string json, Func<string, T> parse)
+    {
         try
         {
-            return FFProbe.FromJson(json.ToString());
+            return parse(json);
         }
         catch (Exception exception) // any exception is caused by the file's content
         {

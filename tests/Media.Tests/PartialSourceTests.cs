@@ -64,6 +64,25 @@ public sealed class PartialSourceTests
     }
 
     [Theory]
+    [InlineData("-c:v mpeg4 -c:a copy")]
+    [InlineData("-c:v copy -c:a pcm_s16le")]
+    public async Task The_index_shows_other_codecs_before_any_picture_is_sampled(string codecs)
+    {
+        var path = await Sources.MakeAsync("other", "mov", ["-i", await SourceAsync(), "-t", "3", .. codecs.Split(' ')]);
+        Assert.Null(await Mp4Index.FetchAsync(new(path), Ct));
+    }
+
+    [Fact]
+    public async Task A_table_that_declares_too_many_entries_is_refused_before_ffprobe_reads_it()
+    {
+        var content = await File.ReadAllBytesAsync(await SourceAsync(), Ct);
+        var durations = Box.Find(content, "moov/trak/mdia/minf/stbl/stts").Body;
+        MemoryMarshal.AsMemory(durations).Span[7]++; // ffprobe accepts one entry more, but allocates memory for any number
+        SourceFile source = new(await Sources.WriteAsync(content, "mp4"));
+        Assert.Contains("stts table", (await Assert.ThrowsAsync<MediaUnusableException>(() => PlanAsync(source, _indexed))).Message);
+    }
+
+    [Theory]
     [MemberData(nameof(Names))]
     [Trait("Category", "Long")]
     public async Task Every_source_has_the_same_plan_either_way(string name)
