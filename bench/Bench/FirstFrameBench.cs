@@ -23,6 +23,9 @@ internal static class FirstFrameBench
     /// <summary>Single pairs differ by a third, so the median of a few cannot be compared with the aim.</summary>
     private const int Pairs = 21;
 
+    /// <summary>Runs of each length. A round uploads more than a gigabyte.</summary>
+    private const int Rounds = 12;
+
     /// <summary>Polls take CPU time from the encoders: at 25 ms, a seventh of two cores. Raw ffmpeg is not polled.</summary>
     private static readonly TimeSpan _betweenPolls = TimeSpan.FromMilliseconds(100);
 
@@ -66,14 +69,15 @@ internal static class FirstFrameBench
             lengths.Add((minutes, await Sources.VideoAsync(session, Size, minutes * 60, noise: 6, ct, Bitrate), []));
         }
 
-        foreach (var (_, source, times) in Enumerable.Repeat(lengths, 5).SelectMany(round => round))
+        foreach (var (_, source, times) in Enumerable.Range(0, Rounds).SelectMany(round => Session.InTurn(round, lengths)))
         {
             times.Add((await PlayAndCancelAsync(session, platform, jobs, source, ct)).Seconds);
         }
 
         foreach (var (minutes, _, times) in lengths)
         {
-            Session.Print($"  the first frame of {minutes, 2} min            {new Figures(times).Text()}");
+            Figures ratios = new(times.Zip(lengths[0].Seconds, (seconds, ofMinute) => seconds / ofMinute));
+            Session.Print($"  the first frame of {minutes, 2} min            {new Figures(times).Text()}, over 1 min {ratios.Text()}");
         }
     }
 
