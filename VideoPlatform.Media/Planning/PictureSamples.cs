@@ -6,8 +6,8 @@ namespace VideoPlatform.Media.Planning;
 /// Picture properties that can change within a source, but that containers declare once or not at all. Measured on a few pictures at evenly
 /// spread key frames.
 /// </summary>
-/// <param name="Largest">The size with the most pixels among those of at least a tenth of the samples. <see langword="null"/> if all have
-/// the same size.</param>
+/// <param name="Largest">The size with the most pixels among those of at least a tenth of the samples, or among all if none has so
+/// many. <see langword="null"/> if all have the same size.</param>
 /// <param name="IsInterlaced">Whether any sample is interlaced. Others can be progressive.</param>
 /// <param name="IsReordered">Whether pictures are stored in another order than they are shown.</param>
 internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, bool IsProgressive, bool IsReordered)
@@ -69,7 +69,7 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
         return new(
             sizes.Count == 1
                 ? null
-                : sizes.Where(size => size.Count() >= MinPart * frames.Count).MaxBy(size => (long)size.Key.Width * size.Key.Height)!.Key,
+                : sizes.MaxBy(size => (size.Count() >= MinPart * frames.Count, (long)size.Key.Width * size.Key.Height))!.Key,
             frames.Exists(frame => frame.IsInterlaced),
             frames.Exists(frame => !frame.IsInterlaced),
             isReordered

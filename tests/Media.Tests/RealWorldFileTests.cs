@@ -519,6 +519,31 @@ public sealed class RealWorldFileTests
         Assert.Equal("audio-1", published.Report.Checks.Single(check => check.Name == "damaged").Detail);
     }
 
+    [Fact]
+    public async Task Pictures_of_many_sizes_get_the_largest()
+    {
+        List<byte> whole = [];
+        for (var i = 0; i < 20; i++)
+        {
+            var part = await Sources.MakeAsync(
+                $"size-{i}",
+                "ts",
+                [
+                    .. Sources.Inputs($"color=white:s={320 - (4 * i)}x180:r=25:d=0.4"),
+                    .. _x264,
+                    "-bf",
+                    "0",
+                    "-output_ts_offset",
+                    $"{0.4 * i:0.0}",
+                ]
+            );
+            whole.AddRange(await File.ReadAllBytesAsync(part, Ct));
+        }
+
+        var published = await Pipeline.RunAsync(await Sources.WriteAsync([.. whole], "ts"), Pipeline.Quick);
+        Assert.Equal((320, 180), (published.Catalogue.Video[0].Width, published.Catalogue.Video[0].Height));
+    }
+
     /// <summary>Joined broadcasts. The largest size that lasts long enough defines the ladder. Others keep their aspect ratio.</summary>
     [Fact]
     [Trait("Category", "Long")]
