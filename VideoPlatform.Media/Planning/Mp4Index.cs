@@ -22,11 +22,11 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
     /// <summary>The demuxer seeks by decode times, so this near to a key frame it can choose the neighbour.</summary>
     private const double SeekToleranceSeconds = 0.2;
 
-    /// <summary>H.264, HEVC (also with Dolby Vision) and AAC, which have one frame in each sample.</summary>
+    /// <summary>H.264, HEVC (also with Dolby Vision) and MPEG-4 audio. Only the probe shows whether the latter is AAC.</summary>
     private static readonly string[] _codings = ["avc1", "avc3", "hvc1", "hev1", "dvh1", "dvhe", "mp4a"];
 
     /// <summary>Fetches everything but the media data, and as much of that as a probe reads.</summary>
-    /// <returns><see langword="null"/> for other containers and codecs, and for fragmented, unusual or malformed files.</returns>
+    /// <returns><see langword="null"/> for other containers and sample entries, and for fragmented, unusual or malformed files.</returns>
     public static async Task<Mp4Index?> FetchAsync(SourceFile source, CancellationToken ct)
     {
         // Without a buffer, which would keep the zeros of what is fetched later.

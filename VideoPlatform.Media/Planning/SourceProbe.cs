@@ -11,7 +11,7 @@ namespace VideoPlatform.Media.Planning;
 /// </summary>
 internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, string workDir)
 {
-    /// <summary>The streams, tags and side data of any legitimate file are far smaller than this.</summary>
+    /// <summary>The streams, tags and side data of any legitimate file are far smaller. It also holds about 50,000 packets.</summary>
     private const int MaxOutputChars = 8 << 20;
 
     /// <summary>ffmpeg's AVPROBE_SCORE_RETRY. Up to this score the content only resembles the format: text files pass as MP3.</summary>
