@@ -11,7 +11,7 @@ internal static class Mp4Times
 {
     private const int FirstPackets = 400;
 
-    /// <summary>Probes the source. The same process reports the packets, because ffprobe needs long to open a large index.</summary>
+    /// <summary>Probes the source. The same process reports the packets, because ffprobe is slow to open a large index.</summary>
     /// <returns><see langword="null"/> if ffprobe reads the file differently.</returns>
     public static async Task<(IMediaAnalysis Probe, SourceIndex Index)?> ReadAsync(
         Mp4Index index,

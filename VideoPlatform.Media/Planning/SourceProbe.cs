@@ -11,7 +11,7 @@ namespace VideoPlatform.Media.Planning;
 /// </summary>
 internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, string workDir)
 {
-    /// <summary>The streams, tags and side data of any legitimate file are far smaller. It also holds about 50,000 packets.</summary>
+    /// <summary>Far more than the streams, tags and side data of any legitimate file, and enough for about 50,000 packets.</summary>
     private const int MaxOutputChars = 8 << 20;
 
     /// <summary>ffmpeg's AVPROBE_SCORE_RETRY. Up to this score the content only resembles the format: text files pass as MP3.</summary>
@@ -56,9 +56,9 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
     {
         var command = CommandOf(path, ["-read_intervals", intervals, "-show_entries", ProbedPacket.Entries, .. Arguments(path, null)]);
         var json = await PrintAsync(ffmpeg, command, ct);
-        var probe = Parse(json, FFProbe.FromJson);
+        var probe = Parse(json);
         Check(probe);
-        return (probe, Parse(json, text => JsonSerializer.Deserialize(text, ProbeJson.Default.ProbedPackets)!.Packets ?? []));
+        return (probe, JsonSerializer.Deserialize(json, ProbeJson.Default.ProbedPackets)!.Packets ?? []);
     }
 
     private FfmpegCommand CommandOf(string path, IReadOnlyList<string> arguments) =>
@@ -107,7 +107,7 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
     /// <param name="command">An ffprobe command that prints <see cref="Entries"/>.</param>
     /// <exception cref="MediaUnusableException">FFMpegCore cannot parse the output, or ffprobe ran out of memory.</exception>
     public static async Task<IMediaAnalysis> AnalyseAsync(FfmpegRunner ffmpeg, FfmpegCommand command, CancellationToken ct) =>
-        Parse(await PrintAsync(ffmpeg, command, ct), FFProbe.FromJson);
+        Parse(await PrintAsync(ffmpeg, command, ct));
 
     private static async Task<string> PrintAsync(FfmpegRunner ffmpeg, FfmpegCommand command, CancellationToken ct)
     {
@@ -143,11 +143,11 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
         return json.ToString();
     }
 
-    private static T Parse<T>(string json, Func<string, T> parse)
+    private static IMediaAnalysis Parse(string json)
     {
         try
         {
-            return parse(json);
+            return FFProbe.FromJson(json);
         }
         catch (Exception exception) // any exception is caused by the file's content
         {
