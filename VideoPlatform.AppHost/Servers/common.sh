@@ -1,5 +1,9 @@
-# Functions for the servers' scripts. DATA is the server's folder. If started by root, the server runs under its own account, which then owns the folder.
+# shellcheck shell=bash
+# Functions for the servers' scripts. DATA is the server's folder. PROGRAMS is the folder of the pinned programs, or empty for the distribution's.
+# If started by root, the server runs under another account, which then owns the folder.
 set -euo pipefail
+here=$(dirname "$(readlink -f "$0")")
+PROGRAMS=${PROGRAMS:-}
 
 fail() {
   echo "$*" >&2
@@ -7,7 +11,7 @@ fail() {
 }
 
 # need PROGRAM PACKAGE
-need() { [[ -e $1 ]] || fail "$1 is missing: run scripts/setup, or install the package $2."; }
+need() { [[ -e $1 ]] || fail "$1 is missing (package $2). Run: ${SETUP:-scripts/setup}"; }
 
 mkdir -p "$DATA"
 DATA=$(readlink -f "$DATA")
@@ -17,27 +21,54 @@ exec 9> "$DATA/lock"
 flock --wait 40 9 || fail "Another server uses $DATA. Stop that platform, or start this one with --ephemeral."
 
 as=(env)
-# run_as ACCOUNT
+# run_as ACCOUNT [PATH ...]: sets the prefix "as" for commands. They can reach DATA, PROGRAMS and each PATH. Without that account, it is "nobody".
 run_as() {
-  ((EUID == 0)) && id "$1" > /dev/null 2>&1 || return 0
-  as=(setpriv "--reuid=$1" "--regid=$1" --init-groups)
-  [[ $(stat -c %U "$DATA" "$DATA/lock" | uniq) == "$1" ]] || chown -R "$1:" "$DATA"
-  "${as[@]}" test -x "$DATA" || fail "The account $1 cannot reach $DATA: a folder above it is closed to others. Start with --state /var/lib/videoplatform."
+  ((EUID == 0)) || return 0
+  account=$1
+  id "$account" > /dev/null 2>&1 || account=nobody
+  [[ $(stat -c %U "$DATA" "$DATA/lock" | uniq) == "$account" ]] || chown -R "$account:" "$DATA"
+  # Below a folder of mode 700, the account needs a capability to pass. Docker grants only the second one. access() ignores both without the secure bit.
+  local capability
+  for capability in "" dac_read_search dac_override; do
+    as=(setpriv "--reuid=$account" "--regid=$(id -g "$account")" --init-groups --no-new-privs)
+    [[ -z $capability ]] || as+=("--inh-caps=+$capability" "--ambient-caps=+$capability" --securebits=+no_setuid_fixup)
+    ! "${as[@]}" ls "$DATA" ${PROGRAMS:+"$PROGRAMS/bin"} "${@:2}" > /dev/null 2>&1 || return 0
+  done
+  fail "The account $account cannot reach $DATA or the server's program: a folder above is closed to others. Start as a user other than root."
 }
 
-# serve SIGNAL PROGRAM ...: runs the program until this script is stopped, then sends it the signal that ends it quickly.
-serve() {
-  local signal=$1 status=0
-  shift
-  "${as[@]}" setpriv --pdeathsig KILL "$@" &
-  trap "kill -$signal $! 2> /dev/null || :" TERM INT
-  while kill -0 $! 2> /dev/null; do wait $! && status=0 || status=$?; done
-  exit "$status"
+# own FILE ...: gives files to the server's account.
+own() { ((EUID != 0)) || chown "$account:" "$@"; }
+
+# supervise SIGNAL: waits for the last background process and returns its status. If this script is stopped, sends it the signal that ends it quickly.
+supervise() {
+  local signal=$1 server=$! status=0
+  trap 'kill "-$signal" "$server" 2> /dev/null || :' TERM INT
+  while wait "$server" && status=0 || status=$?; kill -0 "$server" 2> /dev/null; do :; done
+  return "$status"
 }
 
-# fill TEMPLATE: replaces environment variables as the images' entry points do; nginx's own variables stay. Paths are relative to the AppHost's folder.
-fill() { cd "$(dirname "$(readlink -f "$0")")/.." && envsubst "$(compgen -e | sed 's/.*/${&}/' | tr '\n' ' ')" < "$1" && cd "$DATA"; }
+# fill TEMPLATE: replaces ${VARIABLES} as the images' entry points do; nginx's own variables stay. The path is relative to the AppHost's folder.
+fill() {
+  local LC_ALL=C text name
+  text=$(cd "$here/.." && cat "$1")
+  while read -r name; do
+    [[ ! -v $name ]] || text=${text//"\${$name}"/"${!name}"}
+  done < <(grep -o '[$]{[A-Z][A-Z0-9_]*}' <<< "$text" | tr -d '{$}' | sort -u)
+  printf '%s\n' "$text"
+}
 
-# Prefix for servers whose worker processes could outlive them: when the first process of a PID namespace ends, the kernel kills the others.
+# free_port FIRST COUNT: prints a port of this range that no socket uses.
+free_port() {
+  local port
+  for _ in {1..100}; do
+    port=$(($1 + RANDOM % $2))
+    grep -qs ":$(printf %04X "$port") " /proc/net/tcp /proc/net/tcp6 || { echo "$port" && return; }
+  done
+  fail "No free port was found from $1 to $(($1 + $2 - 1))."
+}
+
+# For nginx-rtmp.
+serve() { setpriv --pdeathsig KILL "${@:2}" & supervise "$1"; }
 together=(unshare --pid --fork --kill-child=KILL)
 ((EUID == 0)) || together=(unshare --user --map-current-user --pid --fork --kill-child=KILL)
