@@ -44,6 +44,7 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
     private const string MaxExpendable = "1000";
 
     private readonly ProcessStarter _starter = new();
+    private readonly InstalledPrograms _installed = new(time);
     private readonly SemaphoreSlim _detecting = new(1, 1);
     private FfmpegSandbox? _sandbox;
 
@@ -56,57 +57,72 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
     /// <exception cref="MediaFailureException">The process failed, stalled or took too long.</exception>
     internal async Task<string> RunAsync(FfmpegCommand command, CancellationToken ct)
     {
-        var sandbox = await SandboxAsync(ct);
-        var readable = command.SourcePath is null || !sandbox.Root || SandboxFiles.IsReadable(command.SourcePath);
-        if (!readable)
-        {
-            Log.SourceNotReadable(logger);
-        }
-
+        var launch = await LaunchOfAsync(command.Tool, command.SourcePath, ct);
         var sourceBytes = command.SourcePath is { } source ? new FileInfo(source).Length : 0;
-        var wrapped = sandbox.Wrap(
-            [programs.PathOf(command.Tool), .. command.Arguments],
+        var wrapped = launch.Sandbox.Wrap(
+            [launch.Program, .. command.Arguments],
             command.Tool == "ffprobe" ? Math.Min(FfmpegPrograms.ProbeMemory, programs.MemoryBytes) : programs.MemoryBytes,
             (long)command.TotalTimeout.TotalSeconds * CpuSecondsPerSecond,
             (2 * sourceBytes) + FileSizeSlackBytes,
-            readable,
+            launch.DropsUser,
             command.Niceness
         );
-        using var process = await StartAsync(sandbox, StartInfo(wrapped, command.WorkDir), command.SourcePath, hasNetwork: false);
+        using var process = await StartAsync(launch, StartInfo(wrapped, command.WorkDir), hasNetwork: false);
         return await new FfmpegProcess(process, command, time).RunAsync(ct);
     }
 
     /// <summary>Starts ffmpeg between pipes. Disposing the result ends the process.</summary>
     internal async Task<FfmpegPipe> StartAsync(FfmpegPipeCommand command, CancellationToken ct)
     {
-        var sandbox = await SandboxAsync(ct);
-        var wrapped = (command.HasNetwork ? sandbox with { Network = [] } : sandbox).Wrap(
-            [programs.PathOf("ffmpeg"), .. command.Arguments],
+        var launch = await LaunchOfAsync("ffmpeg", command.SourcePath, ct);
+        var wrapped = (command.HasNetwork ? launch.Sandbox with { Network = [] } : launch.Sandbox).Wrap(
+            [launch.Program, .. command.Arguments],
             programs.MemoryBytes,
             (long)command.AtMost.TotalSeconds * CpuSecondsPerSecond,
             PipeFileBytes,
-            dropUser: true,
+            launch.DropsUser,
             niceness: 0
         );
-        return new FfmpegPipe(
-            await StartAsync(sandbox, StartInfo(wrapped, command.WorkDir), command.SourcePath, command.HasNetwork),
-            command,
-            time
+        return new FfmpegPipe(await StartAsync(launch, StartInfo(wrapped, command.WorkDir), command.HasNetwork), command, time);
+    }
+
+    private sealed record Launch(string Program, FfmpegSandbox Sandbox, IReadOnlyList<string> Readable, bool DropsUser);
+
+    /// <summary>Chooses the fewest rights with which a tool reaches its own files and the source.</summary>
+    private async Task<Launch> LaunchOfAsync(string tool, string? source, CancellationToken ct)
+    {
+        var sandbox = await SandboxAsync(ct);
+        // By its full path: the wrappers would silently skip a program that they cannot reach, and run the next on the PATH.
+        var found = InstalledPrograms.Find(programs.PathOf(tool));
+        List<string> files = source is null ? [] : [source];
+        if (found is not null && (sandbox.ConfinesFiles || sandbox.Root))
+        {
+            files.AddRange([found, .. await _installed.FilesOfAsync(found, ct)]);
+            if (InstalledPrograms.IsScript(found))
+            {
+                files.AddRange(await _installed.FilesOfAsync(tool, ct)); // a script usually calls the tool on the PATH
+            }
+        }
+
+        var closed = sandbox.Root ? files.Find(file => !SandboxFiles.IsReadable(file)) : null;
+        if (closed is not null && !sandbox.PassesFolders)
+        {
+            Log.NotReadable(logger, closed);
+        }
+        return new Launch(
+            found ?? programs.PathOf(tool),
+            closed is null ? sandbox with { PassesFolders = false } : sandbox,
+            [.. files, .. sandbox.WrapperFiles],
+            DropsUser: closed is null || sandbox.PassesFolders
         );
     }
 
     /// <summary>Starts a process that accesses only its work folder and source, and is killed first when memory runs out.</summary>
-    private async Task<Process> StartAsync(FfmpegSandbox sandbox, ProcessStartInfo start, string? source, bool hasNetwork)
+    private async Task<Process> StartAsync(Launch launch, ProcessStartInfo start, bool hasNetwork)
     {
-        // A manually installed program has its libraries beside it: /opt/ffmpeg/bin, /opt/ffmpeg/lib.
-        var installed = new[] { programs.Ffmpeg, programs.Ffprobe }
-            .Where(Path.IsPathFullyQualified)
-            .Select(program => Path.GetDirectoryName(Path.GetDirectoryName(program))!);
         var process = await _starter.StartAsync(
             start,
-            sandbox.ConfinesFiles
-                ? new Confinement([.. source is null ? [] : new[] { source }, .. installed], [start.WorkingDirectory], hasNetwork)
-                : null
+            launch.Sandbox.ConfinesFiles ? new Confinement(launch.Readable, [start.WorkingDirectory], hasNetwork) : null
         );
         try
         {
@@ -163,7 +179,7 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
         {
             if (_sandbox is null)
             {
-                _sandbox = await FfmpegSandbox.DetectAsync(_starter, ct);
+                _sandbox = await FfmpegSandbox.DetectAsync(_starter, _installed, ct);
                 Log.SandboxDetected(
                     logger,
                     _sandbox.Limits,
@@ -210,7 +226,7 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
         )]
         public static partial void NotConfined(ILogger logger);
 
-        [LoggerMessage(2, LogLevel.Warning, "The source is not readable by all users, so ffmpeg runs as root without capabilities")]
-        public static partial void SourceNotReadable(ILogger logger);
+        [LoggerMessage(2, LogLevel.Warning, "{Path} is not readable by all users, so ffmpeg runs as root without capabilities")]
+        public static partial void NotReadable(ILogger logger, string path);
     }
 }

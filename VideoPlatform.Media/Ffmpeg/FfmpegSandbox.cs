@@ -16,11 +16,21 @@ internal sealed record FfmpegSandbox(bool Limits, IReadOnlyList<string> Network,
     public const int DefaultNiceness = 2;
 
     private static readonly string _user = $"{SandboxFiles.UserId}";
+    private static readonly string[] _wrappers = ["prlimit", "nice", "unshare", "setpriv", "true"];
 
     public static FfmpegSandbox None { get; } = new(false, [], false, false);
 
     /// <summary>Whether ffmpeg can access only system files and its own (<see cref="Landlock"/>).</summary>
     public bool ConfinesFiles { get; init; }
+
+    /// <summary>
+    /// Whether user 65534 can pass through closed folders (CAP_DAC_READ_SEARCH), to reach an ffmpeg in root's home. Only with Landlock,
+    /// which still decides what it reads. That is safer than root without capabilities, who owns the system's files and sockets.
+    /// </summary>
+    public bool PassesFolders { get; init; }
+
+    /// <summary>The files of the wrappers, if these are not the distribution's.</summary>
+    public IReadOnlyList<string> WrapperFiles { get; init; } = [];
 
     /// <param name="fileBytes">Size limit of each written file.</param>
     /// <param name="dropUser">Whether root switches to user 65534. <see langword="false"/> if that user cannot read the source.</param>
@@ -56,7 +66,11 @@ internal sealed record FfmpegSandbox(bool Limits, IReadOnlyList<string> Network,
             }
             if (Root)
             {
-                wrapped.AddRange(["--inh-caps=-all", "--bounding-set=-all"]);
+                wrapped.AddRange(
+                    PassesFolders
+                        ? ["--inh-caps=-all,+dac_read_search", "--ambient-caps=+dac_read_search", "--bounding-set=-all,+dac_read_search"]
+                        : ["--inh-caps=-all", "--bounding-set=-all"]
+                );
             }
             wrapped.Add("--");
         }
@@ -64,7 +78,7 @@ internal sealed record FfmpegSandbox(bool Limits, IReadOnlyList<string> Network,
     }
 
     /// <summary>Tests each wrapper once with a program that does nothing.</summary>
-    public static async Task<FfmpegSandbox> DetectAsync(ProcessStarter starter, CancellationToken ct)
+    public static async Task<FfmpegSandbox> DetectAsync(ProcessStarter starter, InstalledPrograms installed, CancellationToken ct)
     {
         if (!OperatingSystem.IsLinux())
         {
@@ -85,8 +99,15 @@ internal sealed record FfmpegSandbox(bool Limits, IReadOnlyList<string> Network,
         {
             sandbox = sandbox with { Network = network };
         }
-        var confined = sandbox with { ConfinesFiles = true };
-        return Landlock.Version > 0 && await WorksAsync(confined, starter, ct) ? confined : sandbox;
+
+        var wrappers = await Task.WhenAll(_wrappers.Select(wrapper => installed.FilesOfAsync(wrapper, ct)));
+        var confined = sandbox with { ConfinesFiles = true, WrapperFiles = [.. wrappers.SelectMany(files => files)] };
+        if (Landlock.Version == 0 || !await WorksAsync(confined, starter, ct))
+        {
+            return sandbox;
+        }
+        var passing = confined with { PassesFolders = true };
+        return sandbox.Root && await WorksAsync(passing, starter, ct) ? passing : confined;
     }
 
     private static async Task<bool> WorksAsync(FfmpegSandbox sandbox, ProcessStarter starter, CancellationToken ct)
@@ -100,7 +121,10 @@ internal sealed record FfmpegSandbox(bool Limits, IReadOnlyList<string> Network,
                 RedirectStandardOutput = true,
                 UseShellExecute = false,
             };
-            using var process = await starter.StartAsync(start, sandbox.ConfinesFiles ? new Confinement([], [], HasNetwork: false) : null);
+            using var process = await starter.StartAsync(
+                start,
+                sandbox.ConfinesFiles ? new Confinement(sandbox.WrapperFiles, [], HasNetwork: false) : null
+            );
             await process.WaitForExitAsync(ct);
             return process.ExitCode == 0;
         }
