@@ -24,10 +24,14 @@ internal static class LocalPlatformSettings
 
     private static IEnumerable<KeyValuePair<string, string?>> Read(string folder, string endpoints)
     {
-        var addresses = JsonSerializer.Deserialize<Dictionary<string, string>>(File.ReadAllText(endpoints))!;
+        var addresses = JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(File.ReadAllText(endpoints))!;
+        string Address(string name) =>
+            addresses.TryGetValue(name, out var address)
+                ? address.ToString()
+                : throw new CommandException($"{endpoints} has no address of {name}. Start the platform with this version's ./run.");
         string? Secret(string name) =>
             Path.Combine(folder, "secrets", name) is var file && File.Exists(file) ? File.ReadAllText(file) : null;
-        Uri postgres = new(addresses["postgres"]);
+        Uri postgres = new(Address("postgres"));
         foreach (var database in PlatformDatabase.All)
         {
             NpgsqlConnectionStringBuilder connection = new()
@@ -43,7 +47,7 @@ internal static class LocalPlatformSettings
 
         yield return new(
             "ConnectionStrings:storage",
-            $"Endpoint={addresses["minio"]};AccessKey=videoplatform;SecretKey={Secret("storage-secret-key")}"
+            $"Endpoint={Address("minio")};AccessKey=videoplatform;SecretKey={Secret("storage-secret-key")}"
         );
         yield return new(PlatformStores.ChunkCredentialSetting, Secret("writer-credential"));
         yield return new(PlatformStores.AccountSecretSetting, Secret("account-secret"));

@@ -2,14 +2,9 @@ using System.Diagnostics;
 
 namespace VideoPlatform.Backup.Backups;
 
-/// <summary>
-/// Runs pg_dump and pg_restore in the server's version if it is installed, otherwise in the newest. pg_dump refuses a server that is newer
-/// than itself, and pg_restore sends settings that older servers do not know.
-/// </summary>
+/// <summary>Runs pg_dump and pg_restore.</summary>
 internal static class PostgresPrograms
 {
-    private const string DebianFolder = "/usr/lib/postgresql";
-
     /// <param name="write">Receives the dump.</param>
     public static Task DumpAsync(string connectionString, string snapshot, Func<Stream, Task> write, CancellationToken ct)
     {
@@ -48,7 +43,8 @@ internal static class PostgresPrograms
     )
     {
         NpgsqlConnectionStringBuilder connection = new(connectionString);
-        ProcessStartInfo start = new(PathOf(program, await VersionAsync(connectionString, ct)), arguments)
+        var version = await VersionAsync(connectionString, ct);
+        ProcessStartInfo start = new(await PostgresInstallations.FindAsync(program, version, PostgresInstallations.Folders, ct), arguments)
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
@@ -103,13 +99,4 @@ internal static class PostgresPrograms
         await server.OpenAsync(ct);
         return server.PostgreSqlVersion.Major;
     }
-
-    private static string PathOf(string program, int version) =>
-        (Directory.Exists(DebianFolder) ? Directory.GetDirectories(DebianFolder) : [])
-            .Select(folder => (Folder: folder, Version: int.TryParse(Path.GetFileName(folder), out var known) ? known : 0))
-            .OrderByDescending(installed => installed.Version == version)
-            .ThenByDescending(installed => installed.Version)
-            .Select(installed => Path.Combine(installed.Folder, "bin", program))
-            .FirstOrDefault(File.Exists)
-        ?? program;
 }

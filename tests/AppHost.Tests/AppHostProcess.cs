@@ -24,7 +24,7 @@ internal sealed class AppHostProcess : IAsyncDisposable
 
     public string Output => _process.Output;
 
-    private string EndpointsFile => Path.Combine(_folder.FullName, "endpoints.json");
+    public string EndpointsFile => Path.Combine(_folder.FullName, "endpoints.json");
 
     /// <returns>The address of each resource, once everything is healthy.</returns>
     public async Task<IReadOnlyDictionary<string, string>> HealthyAsync()
@@ -36,7 +36,10 @@ internal sealed class AppHostProcess : IAsyncDisposable
             "a healthy platform"
         );
         Assert.False(_process.HasExited, Output);
-        return JsonSerializer.Deserialize<Dictionary<string, string>>(await File.ReadAllTextAsync(EndpointsFile))!;
+        return JsonSerializer
+            .Deserialize<Dictionary<string, JsonElement>>(await File.ReadAllTextAsync(EndpointsFile))!
+            .Where(entry => entry.Value.ValueKind == JsonValueKind.String) // the others are lists of replicas
+            .ToDictionary(entry => entry.Key, entry => entry.Value.GetString()!);
     }
 
     public Task SignalAsync(string signal) => _process.SignalAsync(signal);

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Microsoft.Extensions.Configuration;
 using Npgsql;
 using VideoPlatform.Backup;
@@ -71,7 +70,7 @@ public sealed class OptionTests(Servers servers)
         {
             File.WriteAllText(
                 Path.Combine(state.FullName, "endpoints.json"),
-                JsonSerializer.Serialize(new { postgres = "tcp://127.0.0.1:5433", minio = "http://127.0.0.1:9001" })
+                """{ "postgres": "tcp://127.0.0.1:5433", "minio": "http://127.0.0.1:9001", "upload-api": ["http://127.0.0.1:9002"] }"""
             );
             var secrets = state.CreateSubdirectory("secrets").FullName;
             File.WriteAllText(Path.Combine(secrets, "postgres-password"), "a;b");
