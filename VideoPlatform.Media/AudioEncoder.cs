@@ -65,7 +65,9 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
                 Tracks = await splitting,
                 Damaged =
                 [
-                    .. plan.Audio.Where(track => messages.Contains($"decoding stream #0:{track.StreamIndex}:")).Select(track => track.Name),
+                    .. plan
+                        .Audio.Where(track => FfmpegFailures.ReportsDamagedAudio(messages, track.StreamIndex))
+                        .Select(track => track.Name),
                 ],
             };
         }

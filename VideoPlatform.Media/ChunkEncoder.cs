@@ -119,6 +119,7 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         try
         {
             workDirs.AddRange(processes.Select(_ => FfmpegRunner.CreateWorkDir(scratchDir)));
+            await Task.WhenAll(workDirs.Select(workDir => ColourFilters.PrepareAsync(plan.Video!.Picture, workDir, ct)));
             var messages = await Task.WhenAll(processes.Select(RunOneAsync));
             return await ReadAsync(plan, chunk, workDirs, scratchDir, string.Concat(messages), ct);
         }

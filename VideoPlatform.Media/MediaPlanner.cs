@@ -142,6 +142,17 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         {
             throw new MediaUnusableException("Not a video: the file contains neither picture nor sound.");
         }
+        // A radio broadcast can declare a video track without packets. Any other must not be left out silently.
+        if (
+            index.Frames is null
+            && (
+                original.Video is not null
+                || probe.VideoTracks.Any(track => index.Streams[track.Index] is { Count: > 0 } or { MissingTimes: > 0 })
+            )
+        )
+        {
+            throw new MediaUnusableException("The file's video cannot be decoded: it is damaged, or its codec is not supported.");
+        }
         // Some containers count their duration from 0, others from the first timestamp.
         var held = VideoPlan.SecondsOf(index.EndTicks) - Math.Min(0, probe.StartSeconds);
         if (

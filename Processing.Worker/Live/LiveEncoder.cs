@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Lifecycle.Store.Live;
 using Processing.Worker.Pool;
 using Processing.Worker.Tasks;
+using VideoPlatform.Media.Encoders;
 
 namespace Processing.Worker.Live;
 
@@ -50,6 +51,7 @@ internal sealed partial class LiveEncoder(
             string.Join(' ', plan.Renditions.Select(each => each.Name))
         );
 
+        await ColourFilters.PrepareAsync(plan.Picture, work, ct);
         await using var process = await ffmpeg.StartAsync(
             new FfmpegPipeCommand
             {

@@ -102,7 +102,7 @@ internal static class ChunkArguments
             "-fps_mode",
             Mode(plan.Video.Picture),
             "-enc_time_base",
-            "-1",
+            $"1/{VideoPlan.Timescale}",
             "-video_track_timescale",
             $"{VideoPlan.Timescale}",
             .. Muxer,

@@ -12,7 +12,9 @@ internal static class FilterGraph
     public const string PosterLabel = "poster";
 
     private const int PosterShortSide = 720;
-    private const string JpegFormat = "format=yuvj420p";
+
+    /// <summary>Ends a scale filter. JPEG cannot declare a matrix: viewers assume BT.601.</summary>
+    private const string ToJpeg = "out_color_matrix=bt601:out_range=pc,format=yuvj420p";
 
     public static string RenditionLabel(int index) => $"r{index}";
 
@@ -56,13 +58,13 @@ internal static class FilterGraph
 
         if (chunk.PosterTick is { } poster)
         {
-            graph.Append($";[p]select='{IsFrame(poster)}',scale=out_range=pc,{JpegFormat}[{PosterLabel}]");
+            graph.Append($";[p]select='{IsFrame(poster)}',scale={ToJpeg}[{PosterLabel}]");
         }
         if (chunk.TileTicks.Count > 0)
         {
             var tile = video.Storyboard!;
             graph.Append($";[t]select='{string.Join('+', chunk.TileTicks.Distinct().Select(IsFrame))}',");
-            graph.Append($"{Scale(tile.TileWidth, tile.TileHeight)}:out_range=pc,{JpegFormat}[{TilesLabel}]");
+            graph.Append($"{Scale(tile.TileWidth, tile.TileHeight)}:{ToJpeg}[{TilesLabel}]");
         }
         return graph.ToString();
     }
@@ -87,7 +89,7 @@ internal static class FilterGraph
             .Zip(again.Where(start => !again.Contains(start + length)), (first, last) =>
                 $"between(pts,{first + OutputClock.ShiftTicks},{last + OutputClock.ShiftTicks})"
             );
-        var black = Black(rendition, $"{VideoPlan.Timescale}/{length}", again[0], again[^1] + length);
+        var black = Black(plan.Video, rendition, $"{VideoPlan.Timescale}/{length}", again[0], again[^1] + length);
         return $",setsar=1,split[own][shown];{black},select='{string.Join('+', runs)}'[again];"
             + $"[own][again]interleave,settb=1/{VideoPlan.Timescale}[times];[times][shown]overlay=eof_action=repeat:format=yuv420";
     }
@@ -96,13 +98,13 @@ internal static class FilterGraph
     private static string CoverHoles(VideoPlan video, ChunkPlan chunk, RenditionPlan rendition)
     {
         var end = video.EndOf(chunk.FirstSegment + chunk.SegmentCount - 1);
-        return $",setsar=1[shown];{Black(rendition, $"{video.FrameRate}", video.Segments[chunk.FirstSegment].Start, end)}[black];"
+        return $",setsar=1[shown];{Black(video, rendition, $"{video.FrameRate}", video.Segments[chunk.FirstSegment].Start, end)}[black];"
             + $"[black][shown]overlay=eof_action=repeat:format=yuv420,trim=end={OutputClock.SecondsOfTicks(end + OutputClock.ShiftTicks)}";
     }
 
-    private static string Black(RenditionPlan rendition, string rate, long start, long end) =>
-        $"color=black:s={rendition.Width}x{rendition.Height}:r={rate}:d={OutputClock.SecondsOfTicks(end - start)},format=yuv420p,setsar=1,"
-        + $"settb=1/{VideoPlan.Timescale},setpts=PTS+{start + OutputClock.ShiftTicks}";
+    private static string Black(VideoPlan video, RenditionPlan rendition, string rate, long start, long end) =>
+        $"color=black:s={rendition.Width}x{rendition.Height}:r={rate}:d={OutputClock.SecondsOfTicks(end - start)},setsar=1,"
+        + $"{ColourFilters.Declare(video.Picture.Colours)},settb=1/{VideoPlan.Timescale},setpts=PTS+{start + OutputClock.ShiftTicks}";
 
     public static string Scale(int width, int height) => $"scale={width}:{height}:flags=bicubic";
 
@@ -153,22 +155,7 @@ internal static class FilterGraph
         var scale = picture.ChangesSize
             ? $"scale='2*round(min({width},{height}*dar)/2)':'2*round(min({height},{width}/dar)/2)':flags=bicubic"
             : Scale(width, height);
-        const string To709 = "zscale=p=bt709:t=bt709:m=bt709:r=tv";
-        var range = picture.IsFullRange ? "pc" : "tv";
-        var from2020 = $"pin=bt2020:min=2020_ncl:rin={range}";
-        string ToneMap(string transfer) =>
-            $"{scale},zscale=t=linear:npl=100:{from2020}:tin={transfer},format=gbrpf32le,zscale=p=bt709,tonemap=hable:desat=0,{To709}";
-        var colours = picture.Conversion switch
-        {
-            ColourConversion.FullRange => $"{scale}:in_range=pc:out_range=tv",
-            ColourConversion.Rgb => $"{scale}:out_color_matrix=bt709:out_range=tv",
-            ColourConversion.WideGamut => $"{scale},{To709}:{from2020}:tin=bt709",
-            ColourConversion.Pq => ToneMap("smpte2084"),
-            ColourConversion.Hlg => ToneMap("arib-std-b67"),
-            ColourConversion.LimitedGray => $"{scale}:in_range=tv:out_range=tv",
-            ColourConversion.DisplayP3 => $"{scale},{To709}:pin=smpte432:min=bt709:tin=bt709:rin={range}",
-            _ => scale,
-        };
-        return $"{colours},format=yuv420p{(picture.ChangesSize ? $",pad={width}:{height}:(ow-iw)/2:(oh-ih)/2" : "")}";
+        var pad = picture.ChangesSize ? $",pad={width}:{height}:(ow-iw)/2:(oh-ih)/2" : "";
+        return $"{ColourFilters.Convert(picture, scale)},{ColourFilters.Declare(picture.Colours)}{pad}";
     }
 }

@@ -5,7 +5,12 @@ internal static class FfmpegFailures
 {
     public const string NoMemory = "Cannot allocate memory";
 
+    private const string NoQuota = "Disk quota exceeded";
+    private const string Lacking = "The worker's ffmpeg lacks an encoder, a filter or an option that this video needs.";
+    private const string NoDecoder = "The media uses a codec that is not supported.";
+
     private const int SignalBase = 128;
+    private const int MaxSignal = 31;
 
     /// <summary>
     /// Texts in ffmpeg's messages and their meaning. The first match counts, so faults of the machine come before those of the file.
@@ -13,30 +18,44 @@ internal static class FfmpegFailures
     private static readonly (string Text, FailureCategory Category, string Message)[] _known =
     [
         ("failed to execute", FailureCategory.Resources, "The worker could not start its media tools."),
+        ("error while loading shared libraries", FailureCategory.Resources, "The worker could not start its media tools."),
         ("No space left on device", FailureCategory.Storage, "The worker's disk is full."),
-        ("Disk quota exceeded", FailureCategory.Storage, "The worker's disk is full."),
+        (NoQuota, FailureCategory.Storage, "The worker's disk is full."),
         ("Input/output error", FailureCategory.Storage, "The worker could not read or write a file."),
         ("Read-only file system", FailureCategory.Storage, "The worker could not write a file."),
         ("Permission denied", FailureCategory.Storage, "The worker could not open a file."),
         (NoMemory, FailureCategory.Resources, "The worker ran out of memory."),
         ("Resource temporarily unavailable", FailureCategory.Resources, "The worker ran out of processes or threads."),
+        ("Unknown encoder", FailureCategory.Resources, Lacking),
+        ("No such filter", FailureCategory.Resources, Lacking),
+        ("Option not found", FailureCategory.Resources, Lacking),
+        ("Decoder (codec", FailureCategory.Media, NoDecoder),
+        ("no decoder found", FailureCategory.Media, NoDecoder),
         ("Picture size", FailureCategory.Media, "A picture in the video is larger than 8192x8192 pixels."),
         ("moov atom not found", FailureCategory.Media, "Not a video, or a truncated file: it has no index (moov)."),
         ("Format not on whitelist", FailureCategory.Media, "Not a video, or a format that is not supported."),
         ("not on whitelist", FailureCategory.Media, "Not a video: the file refers to other files."),
         ("Invalid data found when processing input", FailureCategory.Media, "Not a video: no known media format was found in the file."),
         ("Invalid argument", FailureCategory.Media, "The media could not be processed."),
-        ("Decoder (codec", FailureCategory.Media, "The media uses a codec that is not supported."),
         ("Numerical result out of range", FailureCategory.Media, "A picture in the video has invalid dimensions."),
         ("Error while processing the decoded data", FailureCategory.Media, "The media could not be decoded."),
-        ("Conversion failed", FailureCategory.Media, "The media could not be decoded."),
+        ("Error while filtering", FailureCategory.Media, "The media could not be decoded."),
         ("does not contain any stream", FailureCategory.Media, "Not a video: the file has no picture and no sound."),
         ("End of file", FailureCategory.Media, "The file is truncated."),
     ];
 
+    /// <summary>ffmpeg 5.1 exits with 0 even if it could not write the end of a file.</summary>
+    public static bool HasFailed(int exitCode, string stderrTail) =>
+        exitCode != 0 || stderrTail.Contains("Error writing trailer") || stderrTail.Contains("Error closing file");
+
+    /// <summary>Checks for errors of an audio stream's decoder, in the words of ffmpeg 5.1 and in those of later versions.</summary>
+    public static bool ReportsDamagedAudio(string stderrTail, int streamIndex) =>
+        stderrTail.Contains($"decoding stream #0:{streamIndex}:") || stderrTail.Contains($"[aist#0:{streamIndex}/");
+
     public static MediaFailure Classify(int exitCode, string stderrTail)
     {
-        if (exitCode > SignalBase)
+        // Newer versions exit with 256 minus the error number: 228 for a full disk, and for a full quota 134, which is also SIGABRT.
+        if (exitCode is > SignalBase and <= SignalBase + MaxSignal && !stderrTail.Contains(NoQuota))
         {
             var (category, message) = (exitCode - SignalBase) switch
             {

@@ -32,7 +32,10 @@ internal sealed class FfmpegProcess(Process process, FfmpegCommand command, Time
                 throw new MediaFailureException(new MediaFailure(FailureCategory.Timeout, await watch, Tail()));
             }
             await ended;
-            return process.ExitCode == 0 ? Tail() : throw new MediaFailureException(FfmpegFailures.Classify(process.ExitCode, Tail()));
+            var (code, messages) = (process.ExitCode, Tail());
+            return FfmpegFailures.HasFailed(code, messages)
+                ? throw new MediaFailureException(FfmpegFailures.Classify(code, messages))
+                : messages;
         }
         finally
         {

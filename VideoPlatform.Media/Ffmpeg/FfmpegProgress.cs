@@ -5,32 +5,22 @@ namespace VideoPlatform.Media.Ffmpeg;
 /// <param name="origin">The key's value at the start.</param>
 internal sealed class FfmpegProgress(string key, double total, double origin, IProgress<double>? progress)
 {
-    private string _last = "";
+    private readonly Dictionary<string, string> _last = [];
 
-    /// <returns><see langword="true"/> if the work has advanced since the last line.</returns>
+    /// <returns><see langword="true"/> if a figure has changed. From 7.0, ffmpeg also reports while it is stalled.</returns>
     public bool Accept(string line)
     {
-        var equals = line.IndexOf('=');
-        if (equals < 0)
+        if (line.Split('=', 2, StringSplitOptions.TrimEntries) is not [("frame" or "out_time_us" or "total_size") and var name, var value])
         {
             return false;
         }
-        var name = line.AsSpan(0, equals);
-        var value = line[(equals + 1)..].Trim();
-        if (name.SequenceEqual(key))
+        if (name == key && double.TryParse(value, out var done) && total > 0)
         {
-            if (double.TryParse(value, out var done) && total > 0)
-            {
-                progress?.Report(Math.Clamp((done - origin) / total, 0, 1));
-            }
-        }
-        else if (!name.SequenceEqual("total_size"))
-        {
-            return false;
+            progress?.Report(Math.Clamp((done - origin) / total, 0, 1));
         }
 
-        var moved = _last != line;
-        _last = line;
+        var moved = _last.GetValueOrDefault(name) != value;
+        _last[name] = value;
         return moved;
     }
 }

@@ -85,7 +85,8 @@ internal static class PacketIndex
         await prober.ReadAsync(
             path,
             probe.Demuxer,
-            ["-select_streams", $"{video.Index}", "-show_entries", "frame=best_effort_timestamp,pkt_duration"],
+            // ffprobe prints the names that it knows: pkt_duration until 6.1, duration from 6.0.
+            ["-select_streams", $"{video.Index}", "-show_entries", "frame=best_effort_timestamp,pkt_duration,duration"],
             fields =>
             {
                 if (fields.Length >= 2)

@@ -22,15 +22,16 @@ internal static class SourceAnalysis
         /// </summary>
         public VideoStream? Video =>
             source
-                .VideoStreams.Where(stream =>
-                    stream is { CodecName: not null, Width: > 0, Height: > 0 }
-                    && stream.Disposition?.GetValueOrDefault("attached_pic") != true
-                )
+                .VideoTracks.Where(stream => stream is { CodecName: not null, Width: > 0, Height: > 0 })
                 .OrderByDescending(stream => stream.Disposition?.GetValueOrDefault("default") == true)
                 .ThenByDescending(stream => Math.Round(Seconds(source.Raw.Streams.First(raw => raw.Index == stream.Index).Duration)))
                 .ThenByDescending(stream => (long)stream.Width! * stream.Height!)
                 .ThenBy(stream => stream.Index)
                 .FirstOrDefault();
+
+        /// <summary>All video streams except cover images, including those that ffmpeg cannot decode.</summary>
+        public IEnumerable<VideoStream> VideoTracks =>
+            source.VideoStreams.Where(stream => stream.Disposition?.GetValueOrDefault("attached_pic") != true);
 
         public IEnumerable<AudioStream> Audio => source.AudioStreams.Where(stream => stream is { CodecName: not null, Channels: > 0 });
     }

@@ -8,7 +8,6 @@ public sealed class EverySourceOverHttp(Platform platform)
     /// <summary>Gives two renditions. Smaller sources and those without a picture are not resized.</summary>
     private const string Size = "640x360";
 
-    /// <summary>A real film, stored next to the repository on some machines.</summary>
     private const string Film = "film";
 
     private static readonly TimeSpan _readyWithin = TimeSpan.FromMinutes(5);
@@ -35,14 +34,14 @@ public sealed class EverySourceOverHttp(Platform platform)
                     "late-audio",
                     "long-audio",
                 ])
-                .Concat(Sources.FindClip() is null ? [] : [Film])
+                .Append(Film)
         );
 
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Becomes_a_video_that_plays_whole(string name)
     {
-        var source = name == Film ? Sources.FindClip()! : await Sources.GetAsync(name, Size);
+        var source = name == Film ? await Sources.FilmAsync() : await Sources.GetAsync(name, Size);
         var video = await platform.Http.UploadAsync(source);
         var played = await platform.PlayAsync(source, video, _readyWithin);
         if (name != Film)

@@ -21,7 +21,7 @@ public sealed partial class RandomSources(Platform platform)
         ["avi"] = (["libx264", "mpeg4", "mjpeg"], ["libmp3lame", "pcm_s16le", "ac3"]),
         ["flv"] = (["libx264", "flv"], ["aac", "libmp3lame"]),
         ["mpg"] = (["mpeg2video"], ["mp2"]),
-        ["ogv"] = (["libtheora"], ["libvorbis"]),
+        ["ogv"] = (["libvpx"], ["libvorbis"]),
         ["wmv"] = (["wmv2"], ["wmav2"]),
     };
 
@@ -88,7 +88,7 @@ public sealed partial class RandomSources(Platform platform)
         {
             await Tool.CheckedAsync(
                 "ffmpeg",
-                ["-v", "warning", .. track.Input, .. "-fps_mode passthrough -enc_time_base -1 -f null -".Split(' ')]
+                ["-v", "warning", .. track.Input, .. "-fps_mode passthrough -enc_time_base:v 1/90000 -f null -".Split(' ')]
             );
             Assert.InRange(
                 (await Tool.ProbeAsync(track.Input, "0", "packet=pts_time")).Min(time => double.Parse(time, CultureInfo.InvariantCulture)),

@@ -85,7 +85,7 @@ public sealed partial class ReportedFiles(Platform platform)
             var messages = (
                 await Tool.RunAsync(
                     "ffmpeg",
-                    ["-v", "warning", .. track.Input, .. "-fps_mode passthrough -enc_time_base -1 -f null -".Split(' ')]
+                    ["-v", "warning", .. track.Input, .. "-fps_mode passthrough -enc_time_base:v 1/90000 -f null -".Split(' ')]
                 )
             ).Messages;
             Expect(messages.Length == 0, $"{track.Name}: {messages}");

@@ -96,7 +96,7 @@ public sealed class HostileFileTests
                         [
                             .. Sources.Inputs(Sources.Picture("10", 1, size: "64x64"), Sources.Sine(1)),
                             "-c:v",
-                            kind == "ogg" ? "libtheora" : "libx264",
+                            kind == "ogg" ? "libvpx" : "libx264",
                             "-c:a",
                             kind == "ogg" ? "libvorbis" : "aac",
                         ]

@@ -53,7 +53,7 @@ public sealed class TranscodedFileTests
             "-fps_mode",
             "passthrough",
             "-enc_time_base:v",
-            "-1",
+            "1/90000",
             "-f",
             "null",
             "-"

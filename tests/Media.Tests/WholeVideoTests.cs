@@ -84,7 +84,7 @@ public sealed class WholeVideoTests
     [Trait("Category", "Long")]
     public async Task A_film_plays_whole()
     {
-        var clip = Sources.FindClip() ?? await StandInAsync();
+        var clip = await Sources.FilmAsync();
         var video = await Pipeline.RunAsync(clip, Pipeline.Quick with { Ladder = [new(480, 1500), new(240, 450)] });
         await PlayableChecks.CheckAsync(clip, video);
         Assert.Equal(2, video.Catalogue.Audio[0].Channels);
@@ -108,17 +108,4 @@ public sealed class WholeVideoTests
     }
 
     private static IEnumerable<string> Hashes(Published video) => video.Catalogue.Objects.Select(stored => stored.Sha256);
-
-    /// <summary>Makes a substitute for the clip, which exists only on some machines: 24 fps, 480p, stereo AAC, with noise.</summary>
-    private static Task<string> StandInAsync() =>
-        Sources.MakeAsync(
-            "clip",
-            "mp4",
-            [
-                .. Sources.Inputs("mandelbrot=s=854x480:r=24,noise=alls=8:allf=t", "anoisesrc=c=pink,aformat=cl=stereo"),
-                "-t",
-                "30",
-                .. "-c:v libx264 -preset veryfast -pix_fmt yuv420p -c:a aac -b:a 128k".Split(' '),
-            ]
-        );
 }

@@ -71,10 +71,9 @@ public static class Sources
         ),
         ["hdr"] = (
             "mp4",
-            Picture("24", 3),
+            Picture("24", 3, ",setparams=color_primaries=bt2020:color_trc=smpte2084:colorspace=bt2020nc"),
             Sine(3),
-            "-c:v libx265 -preset ultrafast -pix_fmt yuv420p10le -color_primaries bt2020 -color_trc smpte2084 -colorspace "
-                + $"bt2020nc -x265-params log-level=none {Tone}"
+            $"-c:v libx265 -preset ultrafast -pix_fmt yuv420p10le -x265-params log-level=none {Tone}"
         ),
         ["vp9"] = (
             "webm",
@@ -120,7 +119,7 @@ public static class Sources
         {
             case "portrait":
                 var upright = await ClipAsync($"upright-{size}", "mp4", Picture("30", 8, size: size), Sine(8), $"{X264} -bf 3 {Tone}");
-                return await MakeAsync(file, "mp4", ["-i", upright, "-c", "copy", "-metadata:s:v:0", "rotate=90"]);
+                return await _made.GetOrAdd(file, _ => new(() => RotateAsync(upright))).Value;
             case "two-tracks":
                 return await MakeAsync(
                     file,
@@ -184,12 +183,16 @@ public static class Sources
         return path;
     }
 
-    /// <returns>The path of a real film, or <see langword="null"/> if this machine has none.</returns>
-    public static string? FindClip()
-    {
-        var clip = Repository.PathOf("../shared/media/big-buck-bunny-480p-30s.mp4");
-        return File.Exists(clip) ? Path.GetFullPath(clip) : Environment.GetEnvironmentVariable("MEDIA_TESTS_CLIP");
-    }
+    /// <summary>Returns the file in <c>MEDIA_TESTS_CLIP</c>, or else 30 s that are as hard to encode as a film: 480p with noise.</summary>
+    public static async Task<string> FilmAsync() =>
+        Environment.GetEnvironmentVariable("MEDIA_TESTS_CLIP")
+        ?? await ClipAsync(
+            "film",
+            "mp4",
+            Picture("24", 30, ",noise=alls=8:allf=t", "854x480"),
+            "anoisesrc=c=pink:d=30:seed=1,aformat=cl=stereo",
+            "-c:v libx264 -preset veryfast -pix_fmt yuv420p -c:a aac -b:a 128k"
+        );
 
     /// <summary>Creates a directory that any user can enter, as the media engine requires.</summary>
     public static string NewFolder(string name) =>
@@ -200,6 +203,15 @@ public static class Sources
 
     public static string Sine(double seconds, string filters = "") =>
         FormattableString.Invariant($"sine=f=440:r=48000:d={seconds}{filters}");
+
+    /// <summary>Writes a quarter turn into the first track's matrix. No option of ffmpeg does that in all versions.</summary>
+    private static async Task<string> RotateAsync(string mp4)
+    {
+        var content = await File.ReadAllBytesAsync(mp4);
+        var moov = content.AsSpan(content.AsSpan().LastIndexOf("moov"u8));
+        Convert.FromHexString("00000000FFFF0000000000000001000000000000").CopyTo(moov[(moov.IndexOf("tkhd"u8) + 44)..]);
+        return await WriteAsync(content, "mp4");
+    }
 
     private static async Task<string> EncodeAsync(string path, IEnumerable<string> arguments)
     {
