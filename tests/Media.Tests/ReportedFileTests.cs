@@ -1,18 +1,13 @@
 using System.Buffers.Binary;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Testing.Media;
+using VideoPlatform.Media;
 
-namespace EndToEnd.Tests;
+namespace Media.Tests;
 
-/// <summary>
-/// Uploads files that failed elsewhere, if they are stored next to the repository. Plain ffmpeg plays each result, and the test checks
-/// picture and sound.
-/// </summary>
-public sealed partial class ReportedFiles(Platform platform)
+/// <summary>Encodes the kinds of file that failed elsewhere. Plain ffmpeg plays each result, and the test checks video and audio.</summary>
+public sealed partial class ReportedFileTests
 {
-    private static readonly string _folder = Repository.PathOf("../shared/cases/media");
-
     private static readonly Dictionary<string, Answer> _answers = new(StringComparer.Ordinal)
     {
         ["c-10ch.mov"] = new(3, 75, "320x180") { IsHeard = true },
@@ -25,7 +20,7 @@ public sealed partial class ReportedFiles(Platform platform)
         ["d-wrongdur.mkv"] = new(12, 300, "320x180") { IsHeard = true },
         ["dv-ntsc-interlaced.avi"] = new(0.5, 0, "720x480") { InterlacedFrom = 0 },
         ["f-mixed-interlace.ts"] = new(14, 0, "320x240") { InterlacedFrom = 7 },
-        ["f-p3.mp4"] = new(2, 0, "320x180") { Converted = "zscale=pin=smpte432:tin=709:min=709:p=709:t=709:m=709" },
+        ["f-p3.mp4"] = new(2, 0, "320x180") { Converted = "colorspace=all=bt709" },
         ["g-cenc.mp4"] = new("encrypted (DRM)"),
         ["g-outlier.mkv"] = new(5, 0, "320x180"),
         ["h264-b2.avi"] = new(4, 100, "320x180") { IsHeard = true },
@@ -39,39 +34,24 @@ public sealed partial class ReportedFiles(Platform platform)
         ["res-change.ts"] = new(12, 300, "1280x720") { LastShape = "960:720:160:0" },
     };
 
-    /// <summary><c>REPORTED_FILES=hole.mp4,f-p3.mp4</c> tests only these files.</summary>
-    private static readonly string[]? _chosen = Environment.GetEnvironmentVariable("REPORTED_FILES")?.Split(',');
+    public static TheoryData<string> Names => [.. _answers.Keys];
 
-    [Fact]
+    [Theory]
+    [MemberData(nameof(Names))]
     [Trait("Category", "Long")]
-    public async Task Each_looks_and_sounds_as_it_should_or_is_refused_with_its_reason()
+    public async Task Each_looks_and_sounds_as_it_should_or_is_refused_with_its_reason(string name)
     {
-        List<string> faults = [];
-        foreach (
-            var (name, answer) in _answers.Where(each =>
-                File.Exists(Path.Combine(_folder, each.Key)) && (_chosen is null || _chosen.Contains(each.Key))
-            )
-        )
+        var (file, answer) = (await ReportedFiles.MakeAsync(name), _answers[name]);
+        var encoding = Pipeline.RunAsync(file, new());
+        if (answer.Refusal is { } reason)
         {
-            var file = Path.Combine(_folder, name);
-            var video = await platform.Http.UploadAsync(file);
-            var state = await platform.EndStateAsync(video);
-            var status = (await platform.StatusAsync(video)).ToString();
-            if (answer.Refusal is { } reason)
-            {
-                faults.AddRange(state == "FAILED" && status.Contains(reason, StringComparison.Ordinal) ? [] : [$"{name}: {status}"]);
-            }
-            else if (state != "READY")
-            {
-                faults.Add($"{name}: {status}");
-            }
-            else
-            {
-                var played = await HlsVideo.OpenAsync(platform.ManifestOf(video));
-                faults.AddRange((await FaultsAsync(file, answer, played)).Select(fault => $"{name}: {fault}"));
-            }
+            Assert.Contains(reason, (await Assert.ThrowsAsync<MediaUnusableException>(() => encoding)).Message, StringComparison.Ordinal);
+            return;
         }
 
+        var video = await encoding;
+        video.AssertPassed();
+        var faults = await FaultsAsync(file, answer, await HlsVideo.OpenAsync(new(video.Master)));
         Assert.True(faults.Count == 0, string.Join('\n', faults));
     }
 
@@ -98,7 +78,7 @@ public sealed partial class ReportedFiles(Platform platform)
 
         if (answer.InterlacedFrom is { } from)
         {
-            var found = Fields().Match(await SeeAsync(picture, $"select='gte(t,{from})',idet"));
+            var found = Fields().Matches(await SeeAsync(picture, $"select='gte(t,{from})',idet"))[^1];
             var combed =
                 int.Parse(found.Groups["top"].Value, CultureInfo.InvariantCulture)
                 + int.Parse(found.Groups["bottom"].Value, CultureInfo.InvariantCulture);
