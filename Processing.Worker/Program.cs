@@ -26,8 +26,8 @@ builder.Services.AddTaskStore().AddWorkerStore().AddVideoStore().AddChunkUploadS
 // 3. What all tasks need, the chunk store and its edge copies, and all kinds of tasks.
 builder.Services.AddTasks().AddDistribution().AddEdge().AddTaskKinds();
 
-// 4. The pool that claims tasks, live streams, and periodic maintenance.
-builder.Services.AddPool().AddLive().AddMaintenance();
+// 4. The pool that claims tasks once a test clip is encoded, live streams, and periodic maintenance.
+builder.Services.AddPool().AddTestClip().AddLive().AddMaintenance();
 
 var app = builder.Build();
 app.UseServiceDefaults();

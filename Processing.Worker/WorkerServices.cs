@@ -2,6 +2,7 @@ using Lifecycle.Contracts.Jobs;
 using Lifecycle.Store.Workers;
 using Processing.Worker.Distribution;
 using Processing.Worker.Edge;
+using Processing.Worker.Pool;
 using Processing.Worker.Tasks;
 using Processing.Worker.Transcoding;
 
@@ -26,6 +27,9 @@ internal static class WorkerServices
             .AddKeyedSingleton<ITaskHandler, DistributeTask>((JobKind.Distribute, TaskKind.Finalize))
             .AddKeyedSingleton<ITaskHandler, EdgeTask>((JobKind.Edge, TaskKind.Finalize));
     }
+
+    public static IServiceCollection AddTestClip(this IServiceCollection services) =>
+        services.AddSingleton<TestClip>().AddSingleton<TrialEncoding>(provider => provider.GetRequiredService<TestClip>().EncodeAsync);
 
     public static IServiceCollection AddMaintenance(this IServiceCollection services) =>
         services

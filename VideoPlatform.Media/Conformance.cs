@@ -39,7 +39,7 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
             ),
             Check("durations", tracks, track => track.Segments.All(part => part.Duration > 0) ? null : "a segment has no duration"),
             Check("track-ends", tracks, TrackEnd),
-            Init(),
+            SameInit(chunks),
             new(
                 "bandwidth",
                 catalogue.Tracks.All(track => track.PeakBandwidth >= track.AverageBandwidth && track.AverageBandwidth > 0),
@@ -141,7 +141,8 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
             : $"ends at {track.EndSeconds:0.000} s instead of {expected:0.000} s";
     }
 
-    private ConformanceCheck Init()
+    /// <summary>Checks that the first chunk's initialization segment, which is the one that is kept, decodes all chunks.</summary>
+    public static ConformanceCheck SameInit(IReadOnlyList<ChunkResult> chunks)
     {
         var different = chunks
             .SelectMany(chunk => chunk.Renditions)
@@ -152,7 +153,10 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
         return new ConformanceCheck(
             "same-init",
             different.Count == 0,
-            different.Count == 0 ? $"{chunks.Count} chunks" : string.Join(", ", different)
+            different.Count == 0
+                ? $"{chunks.Count} chunks"
+                : $"The chunks of {string.Join(", ", different)} have different codec parameters. "
+                    + "Give all workers the same ffmpeg, and submit the video again."
         );
     }
 

@@ -27,7 +27,7 @@ public sealed class EarlyCatalogue
                 _tracks.Add(track.Name, early = new(track));
             }
 
-            early.Add(published.First, track.Segments);
+            early.Add(published.First, track);
         }
     }
 
@@ -62,9 +62,10 @@ public sealed class EarlyCatalogue
 
         public Track Listed => first with { Segments = [.. Enumerable.Range(0, _listed).Select(index => _segments[index])] };
 
-        public void Add(int index, IEnumerable<Segment> segments)
+        /// <summary>Leaves out segments that need another initialization segment, as those from another encoder can.</summary>
+        public void Add(int index, Track part)
         {
-            foreach (var segment in segments)
+            foreach (var segment in part.Init.Sha256 == first.Init.Sha256 ? part.Segments : [])
             {
                 _segments.TryAdd(index++, segment);
             }

@@ -19,7 +19,7 @@ grant select on videos, jobs, tasks to live_api;
 -- The work: every video, and nobody's account.
 grant select, insert, update, delete on
     videos, video_history, video_versions, early_segments, video_views, jobs, job_dependencies, tasks, task_runs, dead_letters, outbox, workers, sweeps, chunk_uploads, edge_copies, turns,
-    streams, stream_steps, live_sessions, live_tracks, live_segments, live_recordings
+    streams, stream_steps, live_sessions, live_tracks, live_segments, live_recordings, worker_faults
     to processing_worker;
 grant select, delete on upload_sessions, upload_parts to processing_worker;
 grant update (idempotency_key) on upload_sessions to processing_worker;

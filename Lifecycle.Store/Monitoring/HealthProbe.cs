@@ -67,6 +67,21 @@ public abstract class HealthProbe<TBody>(HealthCheckService checks, WorkerRegist
         );
     }
 
+    /// <returns>Why running workers accept no work, or <see langword="null"/> if none reports a fault.</returns>
+    protected async Task<string?> WorkerFaultsAsync(CancellationToken ct)
+    {
+        try
+        {
+            return await workers.FaultsAsync(ct) is { Count: > 0 } faults
+                ? $"A worker accepts no work: {string.Join("; ", faults)}."
+                : null;
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            return null;
+        }
+    }
+
     /// <returns><c>ok</c> if a worker is online, otherwise <c>degraded</c>, because work waits.</returns>
     protected async Task<string> WorkersAsync(CancellationToken ct)
     {

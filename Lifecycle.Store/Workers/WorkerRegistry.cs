@@ -44,13 +44,37 @@ public sealed class WorkerRegistry(LifecycleDatabase database)
             ct
         );
 
+    /// <summary>Records why a worker accepts no work. It does so in place of each heartbeat.</summary>
+    public Task RecordFaultAsync(string reason, CancellationToken ct) =>
+        database.Source.ExecuteAsync(
+            "insert into worker_faults (reason) values ($1) on conflict (reason) do update set last_seen = now()",
+            [reason],
+            ct
+        );
+
+    /// <returns>The reasons for which running workers accept no work.</returns>
+    public async Task<IReadOnlyList<string>> FaultsAsync(CancellationToken ct) =>
+        await database.Source.ListAsync(
+            "select reason from worker_faults where last_seen >= now() - $1 order by reason limit 10",
+            [OfflineAfter],
+            row => row.GetString(0),
+            ct
+        );
+
     /// <summary>Removes a worker that shuts down cleanly.</summary>
     public Task LeaveAsync(string id, Guid instance, CancellationToken ct) =>
         database.Source.ExecuteAsync("delete from workers where id = $1 and instance = $2", [id, instance], ct);
 
-    /// <summary>Removes workers that disappeared without shutting down cleanly.</summary>
+    /// <summary>Removes workers that disappeared without shutting down cleanly, and old faults.</summary>
     public Task ForgetAsync(CancellationToken ct) =>
-        database.Source.ExecuteAsync("delete from workers where last_seen < now() - $1", [ForgottenAfter], ct);
+        database.Source.ExecuteAsync(
+            """
+            with faults as (delete from worker_faults where last_seen < now() - $1)
+            delete from workers where last_seen < now() - $1
+            """,
+            [ForgottenAfter],
+            ct
+        );
 
     /// <returns>The video encoders of all workers in the pool, or an empty list if none has reported any yet.</returns>
     public async Task<IReadOnlyList<string>> EncodersAsync(CancellationToken ct) =>

@@ -62,9 +62,11 @@ internal static class LiveArguments
     /// <summary>True for SRT, which carries a transport stream. RTMP carries FLV tags.</summary>
     public static bool IsTransportStream(string url) => url.StartsWith("srt:", StringComparison.OrdinalIgnoreCase);
 
-    public static IReadOnlyList<string> Encoder(LivePlan plan, string preset) =>
+    public static IReadOnlyList<string> Encoder(LivePlan plan, string preset) => Encoder(plan, preset, Input("pipe:0", "pipe"), "pipe:1");
+
+    public static IReadOnlyList<string> Encoder(LivePlan plan, string preset, IEnumerable<string> input, string output) =>
         [
-            .. Input("pipe:0", "pipe"),
+            .. input,
             .. plan.HasAudio ? [] : Silence,
             "-filter_complex",
             Filters(plan),
@@ -75,12 +77,13 @@ internal static class LiveArguments
             .. (
                 $"-avoid_negative_ts disabled -output_ts_offset {OffsetSeconds} -use_editlist 0 -max_interleave_delta 2000000"
                 + $" -flush_packets 1 -f mp4 -frag_duration {FragmentMicroseconds}"
-                + " -movflags +empty_moov+default_base_moof+separate_moof+frag_discont+skip_trailer pipe:1"
+                + " -movflags +empty_moov+default_base_moof+separate_moof+frag_discont+skip_trailer"
             ).Split(' '),
+            output,
         ];
 
     /// <summary>Everything runs in one thread, because a slot is one core.</summary>
-    private static IEnumerable<string> Input(string name, string protocol) =>
+    public static IEnumerable<string> Input(string name, string protocol) =>
         [
             .. _quiet,
             .. (
@@ -125,7 +128,7 @@ internal static class LiveArguments
         ).Split(' ');
     }
 
-    /// <summary>By default, ffmpeg accepts any certificate. Debian's ffmpeg, with GnuTLS, also checks the host name.</summary>
+    /// <summary>By default, ffmpeg accepts any certificate. For the host name, see <see cref="FfmpegBuild.ChecksHostNames"/>.</summary>
     private static string[] Trust(string url, string caFile)
     {
         if (!url.StartsWith("rtmps:", StringComparison.OrdinalIgnoreCase))

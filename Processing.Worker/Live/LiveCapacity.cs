@@ -54,10 +54,7 @@ public sealed partial class LiveCapacity(
         OutputColours colours = new("bt709", "bt709", "bt709");
         PictureFormat picture = new(1280, 720, Interlaced: false, DropRepeated: false, ColourConversion.None, colours);
         var plan = LivePlan.Of(picture, new(30, 1), hasAudio: false, null);
-        var arguments = LiveArguments.Encoder(plan, options.LivePreset).ToList();
-        arguments[arguments.IndexOf("pipe:0")] = "file:clip.ts";
-        arguments[arguments.IndexOf("pipe")] = "file";
-        arguments[^1] = "file:out.mp4";
+        var arguments = LiveArguments.Encoder(plan, options.LivePreset, LiveArguments.Input("clip.ts", "file"), "out.mp4").ToList();
         arguments[arguments.IndexOf("error")] = "info"; // ffmpeg prints the times only at this level
         var messages = await RunAsync(folder.Path, ["-benchmark", .. arguments], ct);
         if (Times().Match(messages) is not { Success: true } times)

@@ -7,7 +7,11 @@ namespace Processing.Worker.Pool;
 /// <param name="Queued">Tasks that can be claimed now or later.</param>
 public sealed record PoolBody(long Queued, IReadOnlyList<WorkerView> Workers);
 
-public sealed record LivenessBody(string Status);
+/// <param name="Status">ok, or degraded with a reason. Both are a 200, because a restart would not help.</param>
+public sealed record LivenessBody(
+    string Status,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason = null
+);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(PoolBody))]
@@ -23,7 +27,14 @@ public static class PoolRoutes
     public static void MapPool(this IEndpointRouteBuilder routes)
     {
         string[] reads = [HttpMethods.Get, HttpMethods.Head];
-        routes.MapMethods("/health", reads, () => PlainJson.Answer(new LivenessBody("ok"), PoolJson.Default.LivenessBody));
+        routes.MapMethods("/health", reads, (WorkerFitness fitness) =>
+            PlainJson.Answer(
+                fitness.Fault is { IsDefect: true } fault
+                    ? new("degraded", $"This worker accepts no work: {fault.Reason}.")
+                    : new LivenessBody("ok"),
+                PoolJson.Default.LivenessBody
+            )
+        );
         routes.MapMethods(
             "/workers",
             reads,

@@ -5,6 +5,7 @@ internal static class PoolServices
     public static IServiceCollection AddPool(this IServiceCollection services) =>
         services
             .AddSingleton<PoolSlots>()
+            .AddSingleton<FfmpegCheck>()
             .AddSingleton<WorkerFitness>()
             .AddSingleton<TaskRunner>()
             .AddSingleton<WorkNotifications>()

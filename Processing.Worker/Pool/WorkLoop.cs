@@ -149,9 +149,13 @@ public sealed partial class WorkLoop(
     {
         try
         {
-            if (await fitness.CheckIfOldAsync(ct) is null)
+            if (await fitness.CheckIfOldAsync(ct) is not { } fault)
             {
                 await identity.BeatAsync(new(slots.Total, slots.Busy, fitness.Encoders, slots.LivePixelsPerSecond), ct);
+            }
+            else if (fault.IsDefect)
+            {
+                await registry.RecordFaultAsync(fault.Reason, ct);
             }
         }
         catch (Exception exception) when (Outages.IsOutage(exception))

@@ -8,7 +8,7 @@ namespace Processing.Worker.Pool;
 /// and the alert "unhealthy-workers" fires. Its running tasks are postponed without spending an attempt.
 /// </summary>
 public sealed partial class WorkerFitness(
-    EncoderList encoders,
+    FfmpegCheck ffmpeg,
     ScratchSpace scratch,
     ObjectStore objects,
     LifecycleDatabase database,
@@ -30,25 +30,25 @@ public sealed partial class WorkerFitness(
 
     private readonly SemaphoreSlim _one = new(1);
     private volatile bool _isDraining;
-    private string? _fault = "it has not been checked yet";
+    private WorkerFault? _fault = WorkerFault.Unchecked;
     private long _checkedAt;
     private long _ffmpegSeenAt;
     private long _storeSeenAt = time.GetTimestamp();
 
     /// <summary>What is wrong with this worker, or <see langword="null"/>.</summary>
-    public string? Fault => Volatile.Read(ref _fault);
+    public WorkerFault? Fault => Volatile.Read(ref _fault);
 
     /// <summary>ffmpeg's names of the video encoders found by the last check. Empty before the first.</summary>
-    public IReadOnlyList<string> Encoders { get; private set; } = [];
+    public IReadOnlyList<string> Encoders => ffmpeg.Build?.VideoEncoders ?? [];
 
     /// <returns><see cref="Fault"/>, after another check if the last one is old.</returns>
-    public async Task<string?> CheckIfOldAsync(CancellationToken ct) =>
+    public async Task<WorkerFault?> CheckIfOldAsync(CancellationToken ct) =>
         time.GetElapsedTime(_checkedAt) < (Fault is null ? _every : _everyWhileUnfit)
             ? Fault
             : await CheckAsync(runsFfmpeg: time.GetElapsedTime(_ffmpegSeenAt) > _ffmpegEvery, ct);
 
     /// <returns><see cref="Fault"/>, after a check of everything.</returns>
-    public Task<string?> CheckAsync(CancellationToken ct) => CheckAsync(runsFfmpeg: true, ct);
+    public Task<WorkerFault?> CheckAsync(CancellationToken ct) => CheckAsync(runsFfmpeg: true, ct);
 
     /// <summary>Lets the worker claim nothing more, until it is restarted. Its running tasks and broadcasts continue.</summary>
     public Task DrainAsync(CancellationToken ct)
@@ -59,7 +59,7 @@ public sealed partial class WorkerFitness(
 
     public void Dispose() => _one.Dispose();
 
-    private async Task<string?> CheckAsync(bool runsFfmpeg, CancellationToken ct)
+    private async Task<WorkerFault?> CheckAsync(bool runsFfmpeg, CancellationToken ct)
     {
         await _one.WaitAsync(ct);
         try
@@ -68,9 +68,9 @@ public sealed partial class WorkerFitness(
             var fault = await FindFaultAsync(runsFfmpeg || before is not null, ct);
             Volatile.Write(ref _fault, fault);
             _checkedAt = time.GetTimestamp();
-            if (fault is not null && fault != before)
+            if (fault is not null && fault.Reason != before?.Reason)
             {
-                Log.Unfit(logger, fault);
+                Log.Unfit(logger, fault.Reason, fault.Detail is "" ? "" : $": {fault.Detail}");
             }
             else if (fault is null && before is not null)
             {
@@ -85,33 +85,25 @@ public sealed partial class WorkerFitness(
         }
     }
 
-    private async Task<string?> FindFaultAsync(bool runsFfmpeg, CancellationToken ct)
+    private async Task<WorkerFault?> FindFaultAsync(bool runsFfmpeg, CancellationToken ct)
     {
         if (_isDraining)
         {
-            return "it is being drained";
+            return WorkerFault.Draining;
         }
 
         if (scratch.FindFault() is { } disk)
         {
-            return disk;
+            return new("its scratch disk is unusable", disk);
         }
 
-        try
+        if (runsFfmpeg)
         {
-            if (runsFfmpeg)
+            _ffmpegSeenAt = time.GetTimestamp();
+            if (await ffmpeg.FindFaultAsync(ct) is { } fault)
             {
-                (Encoders, _ffmpegSeenAt) = (await encoders.ReadAsync(ct), time.GetTimestamp());
+                return fault;
             }
-
-            if (Encoders.Count == 0)
-            {
-                return "its ffmpeg has no video encoders";
-            }
-        }
-        catch (Exception exception) when (exception is MediaFailureException or IOException or System.ComponentModel.Win32Exception)
-        {
-            return $"it cannot run ffmpeg: {exception.Message}";
         }
 
         try
@@ -123,7 +115,7 @@ public sealed partial class WorkerFitness(
         {
             if (time.GetElapsedTime(_storeSeenAt) > _maxStoreOutage)
             {
-                return $"it cannot reach the object store: {exception.Message}";
+                return new("it cannot reach the object store", exception.Message);
             }
         }
 
@@ -131,7 +123,9 @@ public sealed partial class WorkerFitness(
         {
             await using var connection = await database.Source.OpenConnectionAsync(ct);
             var error = time.GetUtcNow() - new DateTimeOffset(await connection.ScalarAsync<DateTime>("select clock_timestamp()", [], ct));
-            return error.Duration() > _maxClockError ? $"its clock differs from the database's by {error.TotalMinutes:0} minutes" : null;
+            return error.Duration() > _maxClockError
+                ? new($"its clock differs from the database's by {error.TotalMinutes:0} minutes")
+                : null;
         }
         catch (Exception exception) when (Outages.IsOutage(exception))
         {
@@ -141,8 +135,8 @@ public sealed partial class WorkerFitness(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Error, "This worker accepts no work: {Fault}")]
-        public static partial void Unfit(ILogger logger, string fault);
+        [LoggerMessage(LogLevel.Error, "This worker accepts no work: {Fault}{Detail}")]
+        public static partial void Unfit(ILogger logger, string fault, string detail);
 
         [LoggerMessage(LogLevel.Information, "This worker accepts work")]
         public static partial void Fit(ILogger logger);

@@ -58,9 +58,14 @@ public sealed class TaskFiles(TaskOutcomes outcomes, ObjectStore objects, Worker
     /// Downloads tracks into <paramref name="folder"/>, under the file names of <see cref="MuxArguments"/>. An initialization segment
     /// followed by its segments is one fragmented file with exact times.
     /// </summary>
-    /// <exception cref="MediaFailureException">A file is missing from the store.</exception>
+    /// <exception cref="MediaFailureException">A file is missing from the store, or the chunks do not fit together.</exception>
     public async Task DownloadAsync(TaskContext context, MediaPlan plan, EncodedTracks tracks, string folder)
     {
+        if (Conformance.SameInit([.. tracks.Chunks.Select(chunk => chunk.Result)]) is { Passed: false } check)
+        {
+            throw new MediaUnusableException(check.Detail); // permanent, because a retry keeps the chunks
+        }
+
         if (plan.Video is not null)
         {
             await DownloadAsync(

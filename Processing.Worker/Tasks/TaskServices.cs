@@ -25,7 +25,6 @@ internal static class TaskServices
                 }
             )
             .AddSingleton<FfmpegRunner>()
-            .AddSingleton<EncoderList>()
             .AddSingleton<MediaPlanner>()
             .AddSingleton<ChunkEncoder>()
             .AddSingleton<AudioEncoder>()

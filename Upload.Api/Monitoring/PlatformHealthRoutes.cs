@@ -6,9 +6,15 @@ namespace Upload.Api.Monitoring;
 
 /// <param name="State">ok, degraded or down.</param>
 /// <param name="ObservedAt">Time of the last check.</param>
-public sealed record ServiceState(string Name, string State, [property: JsonPropertyName("observedAt")] DateTimeOffset ObservedAt);
+/// <param name="Reason">Why workers accept no work.</param>
+public sealed record ServiceState(
+    string Name,
+    string State,
+    [property: JsonPropertyName("observedAt")] DateTimeOffset ObservedAt,
+    string? Reason = null
+);
 
-/// <param name="Status">ok; down if a required component is; starting before the first check. Only ok is a 200.</param>
+/// <param name="Status">200: ok, or degraded if all workers are faulty. 503: down if a required component is, or starting.</param>
 public sealed record HealthBody(string Status, IReadOnlyList<ServiceState> Services);
 
 /// <summary>Serves the platform's health at <c>/health</c>. Missing workers are no outage: uploads are still accepted.</summary>
@@ -22,7 +28,7 @@ public static class PlatformHealthRoutes
             return PlainJson.Answer(
                 body,
                 MonitoringJson.Default.HealthBody,
-                statusCode: body.Status == ComponentState.Ok ? Status200OK : Status503ServiceUnavailable
+                statusCode: body.Status is ComponentState.Ok or ComponentState.Degraded ? Status200OK : Status503ServiceUnavailable
             );
         });
 }
@@ -41,7 +47,14 @@ public sealed class PlatformHealthMonitor(HealthCheckService checks, WorkerRegis
     {
         var needed = await NeededAsync(ct);
         List<ServiceState> services = [.. needed.Select(part => new ServiceState(part.Key, part.Value, Time.GetUtcNow()))];
-        services.Add(new("processing-worker", await WorkersAsync(ct), Time.GetUtcNow()));
-        return new(services.Any(service => service.State == ComponentState.Down) ? ComponentState.Down : ComponentState.Ok, services);
+        var isDown = services.Any(service => service.State == ComponentState.Down);
+        var (pool, faults) = (await WorkersAsync(ct), isDown ? null : await WorkerFaultsAsync(ct));
+        services.Add(new("processing-worker", faults is null ? pool : ComponentState.Degraded, Time.GetUtcNow(), faults));
+        return new(
+            isDown ? ComponentState.Down
+                : faults is null ? ComponentState.Ok
+                : pool,
+            services
+        );
     }
 }

@@ -19,6 +19,9 @@ internal static class VideoEncoders
     private const double Vp9Crf = 33;
     private const double Av1Crf = 38;
 
+    /// <summary>SVT-AV1 refuses a higher frame rate. Without an explicit one, ffmpeg 7 passes the time base.</summary>
+    private const double MaxAv1Rate = 240;
+
     /// <summary>Whether forced key frames are exact. If not, each chunk has only one segment.</summary>
     public static bool ForcesKeyFrames(string encoder) => encoder == "libx264";
 
@@ -88,7 +91,8 @@ internal static class VideoEncoders
                 $"{Math.Max(4, 12 - preset)}",
                 .. Rate(Av1Crf),
                 "-svtav1-params",
-                $"{(settings.VideoBitrate is null ? "" : "rc=1:")}scd=0:lp={settings.Threads}",
+                $"{(settings.VideoBitrate is null ? "" : "rc=1:")}scd=0:lp={settings.Threads}"
+                    + $":fps-num={(int)Math.Round(Math.Clamp(frameRate, 1, MaxAv1Rate) * 1000)}:fps-denom=1000",
             ],
             var other => throw new ArgumentException($"The video encoder {other} is not supported.", nameof(settings)),
         };

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using VideoPlatform.Media.Boxes;
 using VideoPlatform.Media.Ffmpeg;
 
@@ -26,7 +27,7 @@ internal static class VideoSegmenter
         var initFile = await MediaFile.WriteAsync(
             scratchDir,
             $"video/{rendition.Name}/init-{chunk.Index:D5}.mp4",
-            init.Content,
+            WithAverageRate(init),
             "video/mp4",
             ct
         );
@@ -54,6 +55,21 @@ internal static class VideoSegmenter
         return await reader.ReadFragmentAsync(ct) is null
             ? new TrackPart(rendition.Name, init.Codecs, init.Timescale, initFile, segments)
             : throw new InvalidDataException("The encoder made more key frames than requested.");
+    }
+
+    /// <summary>
+    /// For an unknown average bit rate, ffmpeg 5.1 writes the maximum and later versions write 0. Without this difference, chunks from both
+    /// have the same initialization segment.
+    /// </summary>
+    private static byte[] WithAverageRate(TrackInit init)
+    {
+        var content = init.Content.ToArray();
+        var entry = Box.Enumerate(Box.Find(content, "moov/trak/mdia/minf/stbl/stsd").Body[8..]).First();
+        if (Box.TryFind(entry.Body[TrackInit.VisualEntryHeader..], "btrt") is { Body: { Length: 12, Span: [.., 0, 0, 0, 0] } rates })
+        {
+            rates[4..8].CopyTo(MemoryMarshal.AsMemory(rates[8..])); // buffer size, maximum, average
+        }
+        return content;
     }
 
     /// <returns><see langword="null"/> if it has no picture, or cannot be decoded with the first half's initialization segment.</returns>

@@ -164,6 +164,8 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
         start.Environment.Clear();
         start.Environment["PATH"] = path;
         start.Environment["LC_ALL"] = "C.UTF-8";
+        // From 7.0, each output has two threads. glibc would reserve 64 MiB for each, which counts against the memory limit.
+        start.Environment["MALLOC_ARENA_MAX"] = "2";
         start.Environment["SVT_LOG"] = "1"; // SVT-AV1 prints its own messages: errors only
         return start;
     }

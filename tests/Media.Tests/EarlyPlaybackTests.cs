@@ -225,6 +225,8 @@ public sealed class EarlyPlaybackTests
         // Segments that another initialization segment would have to decode are not mixed.
         var other = Sound(4, lease: 3);
         Assert.Equal(["3/0", "3/1", "3/2", "3/3"], Keys(early.KeepIn(Part(other with { Init = other.Init with { Sha256 = "ff" } }))));
+        early.Add(new(0, Part(other with { Init = other.Init with { Sha256 = "ff" } })));
+        Assert.Equal(["1/0", "1/1", "2/2"], Keys(early.List(Extent.Growing)));
 
         static IEnumerable<string> Keys(Catalogue catalogue) => catalogue.Audio[0].Segments.Select(segment => segment.Object.Key);
     }

@@ -24,13 +24,8 @@ internal static class Pipeline
         _ofSources.GetOrAdd(name, _ => new(async () => await RunAsync(await Sources.GetAsync(name), Quick))).Value;
 
     /// <summary>Returns a runner whose ffmpeg begins with a line of shell script.</summary>
-    public static async Task<FfmpegRunner> FfmpegAfterAsync(string script)
-    {
-        var program = Path.Combine(Directory.CreateDirectory(Path.Combine(Sources.NewFolder("script"), "bin")).FullName, "ffmpeg");
-        await File.WriteAllTextAsync(program, $"#!/bin/sh\n{script}\nexec ffmpeg \"$@\"\n", Ct);
-        File.SetUnixFileMode(program, (UnixFileMode)0b111_101_101);
-        return new(TimeProvider.System, new(program, "ffprobe"), NullLogger<FfmpegRunner>.Instance);
-    }
+    public static async Task<FfmpegRunner> FfmpegAfterAsync(string script) =>
+        new(TimeProvider.System, new(await Sources.WrapAsync("ffmpeg", script), "ffprobe"), NullLogger<FfmpegRunner>.Instance);
 
     public static Task<MediaPlan> PlanAsync(string source, MediaSettings settings) =>
         new MediaPlanner(Ffmpeg).PlanAsync(new(source), Sources.NewFolder("plan"), settings, null, Ct);

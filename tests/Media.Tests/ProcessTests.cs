@@ -61,6 +61,10 @@ public sealed class ProcessTests
         "Error setting option pixel_aspect to value -32767/1.\nFailed to inject frame into filter network: Numerical result out of range",
         FailureCategory.Media
     )]
+    [InlineData(134, "", FailureCategory.Crash)]
+    [InlineData(134, "x: Disk quota exceeded", FailureCategory.Storage)]
+    [InlineData(244, "x: Cannot allocate memory", FailureCategory.Resources)]
+    [InlineData(187, "who knows", FailureCategory.Unknown)]
     [InlineData(1, "who knows", FailureCategory.Unknown)]
     public void A_failure_is_told_by_how_the_process_ended(int exitCode, string messages, FailureCategory category) =>
         Assert.Equal(category, FfmpegFailures.Classify(exitCode, messages).Category);

@@ -633,7 +633,7 @@ public sealed class RealWorldFileTests
         var found = System.Text.RegularExpressions.Regex.Match(
             fields,
             @"Multi frame detection: TFF:\s*(\d+) BFF:\s*(\d+) Progressive:\s*(\d+)",
-            System.Text.RegularExpressions.RegexOptions.None,
+            System.Text.RegularExpressions.RegexOptions.RightToLeft, // newer versions first print zeros for a graph that they only parse
             TimeSpan.FromSeconds(1)
         );
         Assert.True(found.Success);

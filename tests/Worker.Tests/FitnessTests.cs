@@ -1,3 +1,5 @@
+using Lifecycle.Store.Workers;
+using Testing.Media;
 using Worker.Tests.Live;
 
 namespace Worker.Tests;
@@ -23,6 +25,42 @@ public sealed class FitnessTests(Servers servers) : LiveTest(servers)
         Assert.Contains(reason, unfit.Output, StringComparison.Ordinal);
         Assert.Equal("reserved", await Store.SessionAsync(id, "state"));
         await Poll.UntilAsync(() => Store.ScalarAsync<long>(Healthy), healthy => healthy == 0, Patience, "its place in the pool");
+    }
+
+    /// <param name="argument">Occurs only in the command that fails: that of a chunk, of the live encoder, or of the audio.</param>
+    [Theory]
+    [InlineData("-enc_time_base", 234, Traits = ["Ffmpeg", "Sample"])]
+    [InlineData("separate_moof", 1, Traits = ["Category", "Thorough"])]
+    [InlineData("min_hard_comp", 0, Traits = ["Category", "Thorough"])]
+    public async Task A_worker_whose_ffmpeg_cannot_encode_takes_no_work_and_its_health_says_why(string argument, int exitCode)
+    {
+        const string Reason = "its ffmpeg cannot encode a test clip";
+        var stream = await Store.ProvisionAsync(Ingest.UrlOf("match"));
+        await Store.UploadAsync(await Sources.GetAsync("short"));
+        var ffmpeg = await Sources.WrapAsync("ffmpeg", $"case $* in *{argument}*) exit {exitCode}; esac");
+        var address = $"http://127.0.0.1:{FreePorts.Tcp()}";
+        await using var worker = WorkerProcess.Start(Store, ("transcoder:ffmpegPath", ffmpeg), ("ASPNETCORE_URLS", address));
+
+        await Poll.UntilAsync(() => Store.Get<WorkerRegistry>().FaultsAsync(Ct), faults => faults is [Reason], Patience, "its fault");
+        using var http = LocalClient.Create();
+        Assert.Equal(
+            $$"""{"status":"degraded","reason":"This worker accepts no work: {{Reason}}."}""",
+            await http.GetStringAsync($"{address}/health", Ct)
+        );
+        Assert.Equal("reserved", await Store.SessionAsync(stream, "state"));
+        Assert.Equal(0, await Store.ScalarAsync<long>("select count(*) from task_runs"));
+        Assert.Equal(0, await Store.ScalarAsync<long>(Healthy));
+    }
+
+    [Fact]
+    [Trait("Ffmpeg", "Sample")]
+    public async Task A_worker_whose_ffmpeg_has_no_SRT_tells_the_owner_of_such_an_input()
+    {
+        var id = await Store.ProvisionAsync($"srt://127.0.0.1:{FreePorts.Udp()}");
+        var ffmpeg = await Sources.WrapAsync("ffmpeg", "set -- -hide_banner \"$@\""); // the banner has the build's options
+        await using var worker = WorkerProcess.Start(Store, ("transcoder:ffmpegPath", ffmpeg));
+        var error = await Poll.UntilAsync(() => Store.SessionAsync(id, "input_error"), error => error is not null, Patience, "the refusal");
+        Assert.Contains("built without SRT", error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class Interruptions(Platform platform)
     {
         await Pool.IdleAsync(platform);
         using var owner = await Account.NewAsync(platform);
-        await Task.WhenAll(DropAndResumeAsync(owner), PullBySrtAsync(owner));
+        await DropAndResumeAsync(owner);
     }
 
     [Fact]
@@ -97,8 +97,13 @@ public sealed class Interruptions(Platform platform)
         );
     }
 
-    private async Task PullBySrtAsync(Account owner)
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task An_input_that_is_pulled_by_SRT_has_no_discontinuity()
     {
+        await Testing.Media.Tool.RequireSrtAsync();
+        await Pool.IdleAsync(platform);
+        using var owner = await Account.NewAsync(platform);
         var port = FreePorts.Udp();
         await using var sender = Broadcaster.ListenSrt(port);
         var stream = await TestStream.ProvisionedAsync(platform, owner, $"srt://127.0.0.1:{port}");

@@ -183,6 +183,15 @@ public static class Sources
         return path;
     }
 
+    /// <summary>Writes a program that runs a line of shell script and then a tool on the PATH.</summary>
+    public static async Task<string> WrapAsync(string tool, string script)
+    {
+        var program = Path.Combine(Directory.CreateDirectory(Path.Combine(NewFolder("script"), "bin")).FullName, tool);
+        await File.WriteAllTextAsync(program, $"#!/bin/sh\n{script}\nexec {tool} \"$@\"\n");
+        File.SetUnixFileMode(program, (UnixFileMode)0b111_101_101);
+        return program;
+    }
+
     /// <summary>Returns the file in <c>MEDIA_TESTS_CLIP</c>, or else 30 s that are as hard to encode as a film: 480p with noise.</summary>
     public static async Task<string> FilmAsync() =>
         Environment.GetEnvironmentVariable("MEDIA_TESTS_CLIP")

@@ -30,6 +30,11 @@ public static class Tool
         return output;
     }
 
+    public static async Task<bool> HasSrtAsync() => (await RunAsync("ffmpeg", "-protocols")).Output.Split().Contains("srt");
+
+    /// <summary>Reports the test as skipped if ffmpeg was built without SRT, as conda-forge's is.</summary>
+    public static async Task RequireSrtAsync() => Assert.SkipUnless(await HasSrtAsync(), "The ffmpeg on the PATH has no SRT.");
+
     /// <summary>Returns ffprobe's rows.</summary>
     /// <param name="input">Options and <c>-i</c> with the address.</param>
     public static async Task<List<string>> ProbeAsync(IEnumerable<string> input, string stream, string entries)

@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Processing.Worker.Live;
 using Testing.Media;
+using VideoPlatform.Media.Ffmpeg;
 
 namespace Worker.Tests.Live;
 
@@ -14,6 +15,7 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
     [Trait("Category", "Long")]
     public async Task An_input_is_called_by_SRT_and_shown_from_its_first_frame_to_its_last()
     {
+        await Tool.RequireSrtAsync();
         var port = Ingest.ListenSrt(await LiveSources.PushAsync("25", 12));
         var id = await Store.ProvisionAsync($"srt://127.0.0.1:{port}?mode=caller");
         await using var worker = WorkerProcess.Start(Store);
@@ -82,6 +84,7 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
     [Trait("Category", "Long")]
     public async Task An_input_above_the_accepted_bit_rate_is_dropped_and_one_below_goes_on()
     {
+        await Tool.RequireSrtAsync();
         var primary = Ingest.ListenSrt(await LiveSources.TooFastAsync(14));
         Ingest.Push("backup", await LiveSources.PushAsync("25", 60));
         var id = await Store.ProvisionAsync($"srt://127.0.0.1:{primary}?mode=caller", Ingest.UrlOf("backup"));
@@ -140,10 +143,15 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
 
         await using TcpProxy named = new("127.0.0.1", Ingest.Port, Issue(root, from, to, IPAddress.Loopback));
         await using TcpProxy other = new("127.0.0.1", Ingest.Port, Issue(root, from, to, IPAddress.Parse("192.0.2.1")));
+        FfmpegBuild build = new((await Tool.RunAsync("ffmpeg", "-version")).Output, []);
         var source = await LiveSources.PushAsync("25", 7);
         Ingest.Push("match", source);
         Assert.Contains("certificate", await RefusalAsync(named, ""), StringComparison.OrdinalIgnoreCase);
-        Assert.Contains("certificate", await RefusalAsync(other, trusted), StringComparison.OrdinalIgnoreCase);
+        Assert.Contains(
+            "certificate",
+            build.RefusalOf(UrlOf(other)) ?? await RefusalAsync(other, trusted),
+            StringComparison.OrdinalIgnoreCase
+        );
         var (pulled, messages) = await Tool.RunAsync("ffmpeg", LiveArguments.Puller(UrlOf(named), trusted));
         Assert.True(pulled.Length > 10_000, messages);
     }
