@@ -82,7 +82,7 @@ public sealed class EncodingTests
     [Trait("Category", "Thorough")]
     public async Task The_capacity_is_measured()
     {
-        WorkerOptions options = new() { ScratchPath = Sources.NewFolder("capacity"), LivePreset = "ultrafast" };
+        WorkerOptions options = new() { Slots = 1, ScratchPath = Sources.NewFolder("capacity"), LivePreset = "ultrafast" };
         using ScratchSpace scratch = new(options, new(), NullLogger<ScratchSpace>.Instance);
         PoolSlots slots = new(options);
         using LiveCapacity capacity = new(_ffmpeg, slots, scratch, options, TimeProvider.System, NullLogger<LiveCapacity>.Instance);

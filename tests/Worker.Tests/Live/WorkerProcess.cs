@@ -20,6 +20,7 @@ internal sealed class WorkerProcess : IAsyncDisposable
             ("DOTNET_ENVIRONMENT", "Development"),
             ("ASPNETCORE_ENVIRONMENT", "Development"),
             ("Worker:ScratchPath", _scratch),
+            ("Worker:Slots", "1"),
             ("Worker:LivePixelsPerSecond", "40000000"),
             ("Worker:LivePreset", "ultrafast"),
             ("Streams:ResumeWithinSeconds", "8"),
