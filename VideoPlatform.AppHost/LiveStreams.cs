@@ -24,17 +24,7 @@ internal static class LiveStreamResources
     )
     {
         var api = builder.AddProject<Projects.Live_Api>("live-api").WithServiceEndpoint().WithIconName("Live");
-        var ingest = builder
-            .AddNginx("ingest")
-            .WithEnvironment("LIVE_API", api.GetEndpoint("http").Property(EndpointProperty.HostAndPort))
-            .WithEndpoint(port: RtmpPort, targetPort: RtmpPort, scheme: "rtmp", name: "rtmp", isExternal: true)
-            .WithUrlForEndpoint("rtmp", url => (url.Url, url.DisplayText) = ($"{url.Url}/live", "Push streams here"))
-            .WithHealthCheck("ingest-rtmp")
-            .WithParentRelationship(api)
-            .WithIconName("VideoRecording")
-            .WithListenPorts()
-            .RunAsProcess("nginx-rtmp", "ingest.conf.template");
-        builder.Services.AddHealthChecks().AddCheck("ingest-rtmp", new RtmpHandshake(ingest.GetEndpoint("rtmp")));
+        var ingest = builder.AddIngest(api);
 
         var pullUrl = ReferenceExpression.Create($"{ingest.GetEndpoint("rtmp")}/live");
         // Broadcasters on other machines need another address than the model's own.
@@ -54,4 +44,27 @@ internal static class LiveStreamResources
             .WithEnvironment("Streams__IngestUrl", live.IngestUrl)
             .WithEnvironment("Streams__IngestPullUrl", live.PullUrl)
             .WithEnvironment("Streams__PlaySecret", live.PlaySecret);
+
+    /// <summary>Adds the RTMP server. It has one replica, because a stream exists only in the process that accepted it.</summary>
+    private static IResourceBuilder<ProjectResource> AddIngest(
+        this IDistributedApplicationBuilder builder,
+        IResourceBuilder<ProjectResource> api
+    )
+    {
+        var port = builder.ExecutionContext.IsPublishMode ? RtmpPort : builder.FixedPort(RtmpPort);
+        var ingest = builder
+            .AddProject<Projects.Live_Ingest>("ingest")
+            .WithServiceEndpoint()
+            .WithEnvironment("LIVE_API", api.GetEndpoint("http").Property(EndpointProperty.HostAndPort))
+            .WithEndpoint(port: port, targetPort: port, scheme: "rtmp", name: "rtmp", env: "RTMP_PORT", isExternal: true)
+            .WithUrlForEndpoint("rtmp", url => (url.Url, url.DisplayText) = ($"{url.Url}/live", "Push streams here"))
+            .WithUrls(shown => shown.Urls.RemoveAll(url => url.Endpoint?.EndpointName == "http")) // it serves only health checks
+            .WithParentRelationship(api)
+            .WithIconName("VideoRecording");
+        return builder.ExecutionContext.IsPublishMode
+            ? ingest
+            : ingest
+                .WithEndpoint("rtmp", rtmp => (rtmp.IsProxied, rtmp.TargetHost) = (false, ServerProcesses.Loopback))
+                .WithEnvironment("Ingest__Address", ServerProcesses.Loopback);
+    }
 }

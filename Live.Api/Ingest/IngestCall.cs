@@ -1,8 +1,8 @@
 namespace Live.Api.Ingest;
 
 /// <summary>
-/// Reads the callbacks of the RTMP server. The server appends its client's query parameters to the form verbatim, so a client could name a
-/// second stream. Each field must therefore occur exactly once.
+/// Reads the callbacks of the RTMP server. Each field must occur exactly once: an upgraded deployment can still run nginx as its ingest,
+/// which appends a client's query to the form verbatim, so a client could name a second stream.
 /// </summary>
 internal static class IngestCall
 {

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Live.Api.Ingest;
 
 /// <summary>
-/// The RTMP server's callbacks (VideoPlatform.AppHost/ingest.conf.template). The server treats every answer but 2xx, and a missing one, as
+/// The RTMP server's callbacks (Live.Ingest/Sessions/LiveApiCallbacks.cs). The server treats every response but 2xx, and a missing one, as
 /// a refusal, so an unavailable store refuses too. The gateway does not publish these routes; a caller who reaches them anyway learns only
 /// whether a key is valid.
 /// </summary>
@@ -15,7 +15,7 @@ public static class IngestRoutes
 
     public static void MapIngest(this IEndpointRouteBuilder routes)
     {
-        // The RTMP server limits each value of its clients to a few hundred characters.
+        // A valid form has a few hundred bytes.
         var ingest = routes.MapGroup("/ingest").WithMetadata(new RequestSizeLimitAttribute(8192)).ExcludeFromDescription();
         ingest.MapPost("/publish", static async (HttpRequest request, IngestAuthorization gate, CancellationToken ct) =>
             Answer(await gate.MayPublishAsync(request, ct))

@@ -6,7 +6,7 @@ namespace Live.Api.Ingest;
 /// </summary>
 internal sealed class IngestWorkers(TimeProvider time)
 {
-    /// <summary>Long enough for a worker to take over from one that died. The ingest's netcall_timeout is longer.</summary>
+    /// <summary>Long enough for a worker to take over from one that died. Ingest:CallbackTimeoutSeconds is longer.</summary>
     private static readonly TimeSpan _arrivesWithin = TimeSpan.FromSeconds(10);
 
     private readonly Lock _gate = new();

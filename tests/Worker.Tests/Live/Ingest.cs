@@ -1,73 +1,49 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
+using Live.Ingest;
+using Microsoft.AspNetCore.Builder;
 
 namespace Worker.Tests.Live;
 
-/// <summary>An RTMP server and its broadcasters. As on the platform's server, players can connect before a broadcast begins.</summary>
+/// <summary>The platform's RTMP server, which here admits every client, and its broadcasters.</summary>
 internal sealed class Ingest : IAsyncDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("live-ingest-").FullName;
-    private readonly Process _nginx;
+    private readonly WebApplication _api = LocalServer.Create();
     private readonly List<Process> _broadcasters = [];
+    private WebApplication _server = null!;
+    private volatile bool _isPlayed;
 
-    private Ingest(int port)
-    {
-        Port = port;
-        File.WriteAllText(
-            Path.Combine(_folder, "nginx.conf"),
-            $$"""
-            load_module /usr/lib/nginx/modules/ngx_rtmp_module.so;
-            worker_processes 1;
-            daemon off;
-            pid {{_folder}}/nginx.pid;
-            error_log {{_folder}}/error.log info;
-            events { worker_connections 64; }
-            rtmp { access_log off; server { listen 127.0.0.1:{{port}}; application live {
-              live on; idle_streams on; publish_notify on; drop_idle_publisher 10s; } } }
-            """
-        );
-        _nginx = Process.Start(
-            "nginx",
-            ["-p", _folder, "-c", Path.Combine(_folder, "nginx.conf"), "-e", Path.Combine(_folder, "error.log")]
-        );
-    }
+    private Ingest() =>
+        _api.Run(context =>
+        {
+            if (context.Request.Path == "/ingest/play")
+            {
+                _isPlayed = true;
+            }
 
-    public int Port { get; }
+            return Task.CompletedTask;
+        });
+
+    public int Port { get; } = FreePorts.Tcp();
 
     public static async Task<Ingest> StartAsync()
     {
-        Ingest ingest = new(FreePorts.Tcp());
-        await Poll.UntilAsync(
-            async () =>
-            {
-                using TcpClient client = new();
-                try
-                {
-                    await client.ConnectAsync(IPAddress.Loopback, ingest.Port);
-                    return true;
-                }
-                catch (SocketException)
-                {
-                    return false;
-                }
-            },
-            TimeSpan.FromSeconds(20),
-            "the RTMP server"
-        );
+        Ingest ingest = new();
+        await ingest._api.StartAsync();
+        ingest._server = LiveIngest.Build([
+            $"--RTMP_PORT={ingest.Port}",
+            $"--LIVE_API={new Uri(ingest._api.Urls.Single()).Authority}",
+            "--Ingest:Address=127.0.0.1",
+            "--urls=http://127.0.0.1:0",
+            "--Logging:LogLevel:Default=Warning",
+        ]);
+        await ingest._server.StartAsync();
         return ingest;
     }
 
     public string UrlOf(string name) => $"rtmp://127.0.0.1:{Port}/live/{name}";
 
     /// <summary>Waits until a worker has asked for a stream. It would receive an earlier broadcast only from the next key frame.</summary>
-    public Task UntilPlayedAsync(TimeSpan within) =>
-        Poll.UntilAsync(
-            () => File.ReadAllTextAsync(Path.Combine(_folder, "error.log"), Ct),
-            log => log.Contains("play: name=", StringComparison.Ordinal),
-            within,
-            "a worker at the ingest"
-        );
+    public Task UntilPlayedAsync(TimeSpan within) => Poll.UntilAsync(() => _isPlayed, within, "a worker at the ingest");
 
     /// <summary>Pushes a file in real time. The process ends with the file.</summary>
     /// <param name="output">More options of ffmpeg.</param>
@@ -105,7 +81,7 @@ internal sealed class Ingest : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var process in (Process[])[.. _broadcasters, _nginx])
+        foreach (var process in _broadcasters)
         {
             if (!process.HasExited)
             {
@@ -116,6 +92,8 @@ internal sealed class Ingest : IAsyncDisposable
             process.Dispose();
         }
 
-        Directory.Delete(_folder, recursive: true);
+        await _server.StopAsync();
+        await _server.DisposeAsync();
+        await _api.DisposeAsync();
     }
 }

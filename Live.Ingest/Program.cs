@@ -1,0 +1,1 @@
+await Live.Ingest.LiveIngest.Build(args).RunAsync();

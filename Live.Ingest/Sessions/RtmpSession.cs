@@ -1,0 +1,182 @@
+using Live.Ingest.Relay;
+using Live.Ingest.Rtmp;
+using Microsoft.AspNetCore.Connections;
+
+namespace Live.Ingest.Sessions;
+
+/// <summary>
+/// Handles one client's messages: connect, createStream, then publish or play, and finally deleteStream. Until Live.Api has admitted the
+/// client, its buffers are only large enough for commands.
+/// </summary>
+internal sealed class RtmpSession(
+    ConnectionContext connection,
+    RtmpWriter writer,
+    SessionDeadline deadline,
+    StreamRelay relay,
+    LiveApiCallbacks api,
+    IngestOptions options
+)
+{
+    private readonly RtmpReader _reader = new(RtmpCommand.MaxBytes);
+    private bool _isConnected;
+    private StreamClaim? _admitted;
+    private RelayedStream? _published;
+    private long _receivedBytes;
+    private long _acknowledgedBytes;
+    private long _windowBytes = long.MaxValue;
+
+    /// <summary>The stream to which the client is admitted, if any.</summary>
+    public string? StreamName => _admitted?.Name;
+
+    /// <summary>Returns when the client has closed the connection or was refused.</summary>
+    /// <exception cref="InvalidDataException">The client has broken the protocol or exceeded a limit.</exception>
+    public async Task RunAsync(CancellationToken ct)
+    {
+        var input = connection.Transport.Input;
+        deadline.ExpectStart();
+        await RtmpHandshake.AcceptAsync(connection.Transport, ct);
+        for (var isOpen = true; isOpen; )
+        {
+            var read = await input.ReadAsync(ct);
+            var rest = read.Buffer;
+            while (isOpen && _reader.Read(ref rest) is { } message)
+            {
+                isOpen = await HandleAsync(message, ct);
+            }
+
+            Acknowledge(read.Buffer.Length - rest.Length);
+            input.AdvanceTo(rest.Start, rest.End);
+            isOpen &= !read.IsCompleted;
+        }
+    }
+
+    /// <summary>Releases the client's stream immediately, then notifies Live.Api.</summary>
+    public async Task LeaveAsync()
+    {
+        if (_admitted is { } claim)
+        {
+            (_admitted, _published, _reader.MaxMessageBytes) = (null, null, RtmpCommand.MaxBytes);
+            relay.Leave(claim.Name, writer);
+            await api.ReportDoneAsync(claim);
+        }
+    }
+
+    /// <returns><see langword="false"/> if the client was refused.</returns>
+    private ValueTask<bool> HandleAsync(RtmpMessage message, CancellationToken ct)
+    {
+        if (_admitted is { Publishes: false })
+        {
+            deadline.ExpectPong();
+        }
+
+        switch (message.Type)
+        {
+            case RtmpType.Command or RtmpType.Amf3Command:
+                return new(ExecuteAsync(new(message), ct));
+            case RtmpType.WindowSize:
+                _windowBytes = Math.Max(message.ReadNumber(), RtmpWriter.ChunkBytes);
+                break;
+            case RtmpType.UserControl when message.Body.Span is [0, ServerMessages.PingRequest, _, _, _, _]:
+                writer.Send(ServerMessages.Pong(message));
+                break;
+            case RtmpType.Aggregate:
+                foreach (var tag in message.SplitAggregate())
+                {
+                    Forward(tag);
+                }
+
+                break;
+            default:
+                Forward(message);
+                break;
+        }
+
+        return new(true);
+    }
+
+    private async Task<bool> ExecuteAsync(RtmpCommand command, CancellationToken ct)
+    {
+        switch (command.Name)
+        {
+            case "connect" when !_isConnected:
+                _isConnected = StreamClaim.IsApplication(command.Application);
+                writer.Send(ServerMessages.Settings);
+                writer.Send(
+                    _isConnected ? ServerMessages.Connected(command.Transaction) : ServerMessages.UnknownApplication(command.Transaction)
+                );
+                return _isConnected;
+            case "createStream" when _isConnected:
+                writer.Send(ServerMessages.StreamCreated(command.Transaction));
+                return true;
+            case "publish" when _isConnected && _admitted is null:
+                return await PublishAsync(new(publishes: true, command.Argument), ct);
+            case "play" when _isConnected && _admitted is null:
+                return await PlayAsync(new(publishes: false, command.Argument), ct);
+            case "connect" or "createStream" or "publish" or "play":
+                throw new InvalidDataException($"The command {command.Name} is out of order.");
+            case "deleteStream" or "closeStream" when _admitted is not null:
+                deadline.ExpectStart();
+                await LeaveAsync();
+                return true;
+            default:
+                return true; // clients do not wait for a response to releaseStream, FCPublish and the like
+        }
+    }
+
+    private async Task<bool> PublishAsync(StreamClaim claim, CancellationToken ct)
+    {
+        // A broadcaster that has given up waiting must not take the stream from its own next attempt.
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(ct, connection.ConnectionClosed);
+        if (!await AdmitAsync(claim, waiting.Token))
+        {
+            return false;
+        }
+
+        _published = await relay.PublishAsync(claim.Name, writer, waiting.Token);
+        _reader.MaxMessageBytes = (int)options.MaxMessageBytes;
+        deadline.ExpectMedia();
+        writer.Send(_published is null ? ServerMessages.AlreadyPublished : ServerMessages.PublishStarted);
+        return _published is not null;
+    }
+
+    private async Task<bool> PlayAsync(StreamClaim claim, CancellationToken ct)
+    {
+        // Not cancelled if the player leaves: Live.Api counts players, and needs a play-done for each that it has admitted.
+        var isAdmitted = await relay.PlayAsync(claim.Name, writer, () => AdmitAsync(claim, ct));
+        deadline.ExpectPong();
+        return isAdmitted;
+    }
+
+    private async Task<bool> AdmitAsync(StreamClaim claim, CancellationToken ct)
+    {
+        deadline.Suspend();
+        if (!await api.AllowsAsync(claim, ct))
+        {
+            writer.Send(claim.Publishes ? ServerMessages.PublishDenied : ServerMessages.PlayDenied);
+            return false;
+        }
+
+        (_admitted, writer.MaxBacklogBytes) = (claim, options.MaxBacklogBytes);
+        return true;
+    }
+
+    private void Forward(RtmpMessage message)
+    {
+        _published?.Forward(message);
+        if (_published is not null && message.Type is RtmpType.Audio or RtmpType.Video)
+        {
+            deadline.ExpectMedia();
+        }
+    }
+
+    /// <summary>A client that has announced a window can stop sending until the window is acknowledged.</summary>
+    private void Acknowledge(long bytes)
+    {
+        _receivedBytes += bytes;
+        if (_receivedBytes - _acknowledgedBytes >= _windowBytes)
+        {
+            _acknowledgedBytes = _receivedBytes;
+            writer.Send(ServerMessages.Acknowledgement((uint)_receivedBytes));
+        }
+    }
+}

@@ -1,0 +1,29 @@
+using Microsoft.AspNetCore.WebUtilities;
+
+namespace Live.Ingest.Sessions;
+
+/// <summary>A client's request to publish or play <c>NAME?key=KEY</c>. Other parameters are ignored.</summary>
+internal sealed class StreamClaim
+{
+    /// <summary>The only application.</summary>
+    public const string Application = "live";
+
+    public StreamClaim(bool publishes, string path)
+    {
+        var parts = path.Split('?', 2);
+        Publishes = publishes;
+        Name = parts[0];
+        Key = parts is [_, var query] && QueryHelpers.ParseQuery(query).GetValueOrDefault("key") is [{ } key] ? key : "";
+    }
+
+    public bool Publishes { get; }
+
+    /// <summary>Must not be logged before Live.Api has accepted it: in a mistyped URL it contains the key.</summary>
+    public string Name { get; }
+
+    /// <summary>Empty unless the client has sent exactly one.</summary>
+    public string Key { get; }
+
+    /// <summary>Accepts what encoders append to the application: a slash, Flash's default instance, or a query.</summary>
+    public static bool IsApplication(string path) => path.Split('?')[0].TrimEnd('/') is Application or $"{Application}/_definst_";
+}
