@@ -7,7 +7,7 @@ namespace Upload.Api.Webhooks;
 internal static class WebhookDocs
 {
     private const string Request = """
-        {"url":"https://your-app.com/webhooks",
+        {"url":"https://your-app.example/webhooks",
          "events":{"job_started":true,"job_completed":true,"job_failed":true,"job_progress":false,"video_uploaded":true},
          "secret":"your-webhook-secret"}
         """;
@@ -20,7 +20,7 @@ internal static class WebhookDocs
     );
 
     private static readonly string _webhook = $$"""
-        {"id":"{{Example.Webhook}}","url":"https://your-app.com/webhooks","events":{{{_events}}},"is_active":true,
+        {"id":"{{Example.Webhook}}","url":"https://your-app.example/webhooks","events":{{{_events}}},"is_active":true,
          "created_at":"2025-01-17T10:00:00Z"}
         """;
 

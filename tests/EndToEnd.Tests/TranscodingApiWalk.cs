@@ -69,7 +69,7 @@ public sealed class TranscodingApiWalk(Platform platform)
           -H "Authorization: Bearer $TOKEN" \
           -H "Content-Type: application/json" \
           -d '{
-            "url": "https://your-app.com/webhooks",
+            "url": "https://your-app.example/webhooks",
             "events": {
               "job_started": true,
               "job_completed": true,
