@@ -8,6 +8,7 @@ using VideoPlatform.AppHost.State;
 
 RunMode.ExplainRefusedStart();
 var builder = DistributedApplication.CreateBuilder(RunOptions.Parse(args));
+builder.PrepareRun();
 
 var postgres = builder
     .AddPostgres("postgres", password: builder.AddSecret("postgres-password", minLength: 22))
@@ -29,17 +30,18 @@ var messaging = builder
 
 var accessKey = builder.AddParameter("storage-access-key", "videoplatform", publishValueAsDefault: true);
 var secretKey = builder.AddSecret("storage-secret-key", minLength: 22);
+var isCeph = builder.RunsProcesses() && !builder.HasPinnedStores; // Debian has no MinIO
 var minio = builder
-    .AddContainer("minio", "minio/minio")
+    .AddContainer("minio", "pgsty/silo")
     .WithExactImage()
     .WithArgs("server", "/data")
     .WithEnvironment("MINIO_ROOT_USER", accessKey)
     .WithEnvironment("MINIO_ROOT_PASSWORD", secretKey)
     .WithVolume("minio-data", "/data")
     .WithHttpEndpoint(targetPort: 9000, name: "api")
-    .WithHttpHealthCheck(builder.RunsProcesses() ? "/" : "/minio/health/ready", endpointName: "api")
+    .WithHttpHealthCheck(isCeph ? "/" : "/minio/health/cluster", endpointName: "api")
     .WithIconName("Archive")
-    .RunAsProcess("s3");
+    .RunAsProcess(isCeph ? "s3" : "minio");
 var storage = builder.AddConnectionString(
     "storage",
     ReferenceExpression.Create($"Endpoint={minio.GetEndpoint("api")};AccessKey={accessKey};SecretKey={secretKey}")
@@ -58,19 +60,17 @@ var live = builder.AddLiveStreams(service =>
     WithStores(service, migrations.AddRole("live-api", videodb)).WithEnvironment("Accounts__Secret", accountSecret)
 );
 
-var chunkStore = builder.AddChunkStore(migrations.AddRole("storage-metadata", storagedb), builder.Count("storage-node", 5));
+var chunksDatabase = migrations.AddRole("storage-metadata", storagedb);
+var chunkStore = builder.IsMinimal() ? null : builder.AddChunkStore(chunksDatabase, builder.Count("storage-node", 5));
+IResourceBuilder<ProjectResource>[] metadata = chunkStore is null ? [] : [chunkStore.Metadata];
 
 var workersDatabase = migrations.AddRole("processing-worker", videodb);
 var workers = builder.AddReplicas<Projects.Processing_Worker>(
     "processing-worker",
     builder.Count("processing-worker", 2, "transcoder:workerCount"),
-    service =>
-        WithStores(service, workersDatabase)
-            .WithChunkStore(chunkStore)
-            .WithEnvironment(chunkStore.WriterCredential, "ChunkStore__Credential")
-            .WithIngest(live)
-            .WithIconName("VideoClip")
+    service => WithStores(service, workersDatabase).WithChunkStoreWriter(chunkStore).WithIngest(live).WithIconName("VideoClip")
 );
+workers.ShareMachine();
 
 var streamsDatabase = migrations.AddRole("streaming-api", videodb);
 var streams = builder.AddReplicas<Projects.Streaming_Api>("streaming-api", builder.Count("streaming-api", 2), service =>
@@ -82,14 +82,19 @@ var web = builder.AddReplicas<Projects.VideoPlatform_Web>("web", builder.Count("
         .WithReplicas("upload-api", uploads)
         .WithReplicas("live-api", [live.Api])
         .WithReplicas("streaming-api", streams)
-        .WithReplicas("storage-metadata", [chunkStore.Metadata])
+        .WithReplicas("storage-metadata", metadata)
         .WithEnvironment("Web__Secret", webSecret)
         .WithEnvironment("Web__IngestUrl", live.IngestUrl)
         .WithEnvironment(context =>
         {
-            if (context.ExecutionContext.IsRunMode && builder.Configuration["ASPNETCORE_URLS"] is { } dashboard)
+            if (AspireDashboard.EndpointIn(builder.Resources) is { } dashboard)
             {
-                context.EnvironmentVariables["Web__DashboardUrl"] = dashboard.Split(';')[0];
+                context.EnvironmentVariables["Web__DashboardUrl"] = dashboard;
+            }
+
+            if (chunkStore is null)
+            {
+                context.EnvironmentVariables["Web__HasChunkStore"] = "false";
             }
         })
         .WithIconName("Window"));
@@ -101,7 +106,7 @@ builder
     .WithUpstream("PROCESSING_WORKER", workers)
     .WithUpstream("STREAMING_API", streams)
     .WithUpstream("LIVE_API", [live.Api])
-    .WithUpstream("STORAGE_METADATA", [chunkStore.Metadata])
+    .WithUpstream("STORAGE_METADATA", metadata)
     .WithUpstream("WEB", web)
     .WithEnvironment("GATEWAY_CACHE", builder.Configuration["GATEWAY_CACHE"] is "off" ? "off" : "segments")
     .WithEnvironment("GATEWAY_RATE", requestsPerSecond.ToString())
@@ -118,5 +123,4 @@ builder
 
 // On a small machine, starting everything together would delay everything. What accepts uploads starts first.
 builder.StartFirst("postgres", "minio", "messaging", uploads[0].Resource.Name, "gateway");
-builder.AddRunMode().AddPublishMode().Build().Run();
-builder.DeleteTemporaryState();
+builder.AddRunMode().AddPublishMode().BuildAndRun();

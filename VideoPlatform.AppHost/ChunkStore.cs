@@ -70,8 +70,22 @@ internal static class ChunkStoreResources
     /// <summary>The V-Stack API has the first three nodes at ports 8081 to 8083, and the uploader at 8084.</summary>
     private static int PortOf(int node) => node <= 3 ? 8080 + node : 8081 + node;
 
-    public static IResourceBuilder<ProjectResource> WithChunkStore(this IResourceBuilder<ProjectResource> service, ChunkStore store) =>
-        service.WithReference(store.Metadata).WithEnvironment("ChunkStore__MetadataUrl", $"http://{store.Metadata.Resource.Name}");
+    public static IResourceBuilder<ProjectResource> WithChunkStore(this IResourceBuilder<ProjectResource> service, ChunkStore? store) =>
+        store is null
+            ? service
+            : service.WithReference(store.Metadata).WithEnvironment("ChunkStore__MetadataUrl", $"http://{store.Metadata.Resource.Name}");
+
+    /// <summary>
+    /// Without a store, the writer gets a port on which nothing can listen, and its work waits as in an outage. Its default address could
+    /// be another platform's.
+    /// </summary>
+    public static IResourceBuilder<ProjectResource> WithChunkStoreWriter(
+        this IResourceBuilder<ProjectResource> service,
+        ChunkStore? store
+    ) =>
+        store is null
+            ? service.WithEnvironment("ChunkStore__MetadataUrl", "http://127.0.0.1:0")
+            : service.WithChunkStore(store).WithEnvironment(store.WriterCredential, "ChunkStore__Credential");
 
     public static IResourceBuilder<T> WithEnvironment<T>(
         this IResourceBuilder<T> service,

@@ -30,22 +30,20 @@ internal static class Databases
         var password = builder.AddSecret($"{service}-database-password", minLength: 22);
         migrations.WithEnvironment($"Roles__{role}", password);
         var server = database.Resource.Parent;
+        var connection = ReferenceExpression.Create(
+            $"Host={server.Host};Port={server.Port};Username={role};Password={password};Database={database.Resource.DatabaseName}"
+        );
+        // A run has no resource for it: the dashboard would name every span of Postgres after one of those that have the server's address.
         return new(
             database,
-            builder.AddConnectionString(
-                $"{service}-database",
-                ReferenceExpression.Create(
-                    $"Host={server.Host};Port={server.Port};Username={role};Password={password};Database={database.Resource.DatabaseName}"
-                )
-            )
+            builder.ExecutionContext.IsRunMode
+                ? connection
+                : ReferenceExpression.Create($"{builder.AddConnectionString($"{service}-database", connection)}")
         );
     }
 
     public static IResourceBuilder<ProjectResource> WithDatabase(this IResourceBuilder<ProjectResource> service, DatabaseAccess access) =>
-        service.WithReference(access.ConnectionString, access.Database.Resource.Name).WaitFor(access.Database);
+        service.WithEnvironment($"ConnectionStrings__{access.Database.Resource.Name}", access.ConnectionString).WaitFor(access.Database);
 }
 
-internal sealed record DatabaseAccess(
-    IResourceBuilder<PostgresDatabaseResource> Database,
-    IResourceBuilder<ConnectionStringResource> ConnectionString
-);
+internal sealed record DatabaseAccess(IResourceBuilder<PostgresDatabaseResource> Database, ReferenceExpression ConnectionString);

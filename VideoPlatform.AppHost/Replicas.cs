@@ -4,13 +4,30 @@ namespace VideoPlatform.AppHost;
 
 internal static class Replicas
 {
+    public const string MinimalSetting = "Minimal";
+
+    /// <summary>Whether the run has one replica of each service, and no chunk store.</summary>
+    public static bool IsMinimal(this IDistributedApplicationBuilder builder) => builder.Configuration.GetValue<bool>(MinimalSetting);
+
     /// <summary>
     /// Returns how many replicas of a service to run: <c>Replicas:NAME</c> from the command line, the environment or appsettings.
     /// </summary>
     /// <param name="usual">The default.</param>
     /// <param name="setting">The setting's name in a specification. <c>Replicas:NAME</c> takes precedence.</param>
     public static int Count(this IDistributedApplicationBuilder builder, string name, int usual, string? setting = null) =>
-        builder.Configuration.GetValue($"Replicas:{name}", setting is null ? usual : builder.Configuration.GetValue(setting, usual));
+        builder.Configuration.GetValue<int?>($"Replicas:{name}")
+        ?? (setting is null ? null : builder.Configuration.GetValue<int?>(setting))
+        ?? (builder.IsMinimal() ? 1 : usual);
+
+    /// <summary>In run mode, makes the workers divide this machine's cores and memory among them.</summary>
+    public static void ShareMachine(this IReadOnlyList<IResourceBuilder<ProjectResource>> workers)
+    {
+        foreach (var worker in workers.Where(worker => worker.ApplicationBuilder.ExecutionContext.IsRunMode))
+        {
+            var count = worker.ApplicationBuilder.Configuration["Worker:WorkersPerMachine"] ?? workers.Count.ToString();
+            worker.WithEnvironment("Worker__WorkersPerMachine", count);
+        }
+    }
 
     /// <summary>
     /// In run mode, adds one named resource per replica, so that the gateway can address each and the dashboard tells them apart. In
@@ -75,6 +92,11 @@ internal static class Replicas
         IReadOnlyList<IResourceBuilder<ProjectResource>> replicas
     )
     {
+        if (replicas.Count == 0)
+        {
+            return gateway.WithEnvironment(variable, $"server {ServerProcesses.Loopback} down;"); // nginx refuses an empty upstream
+        }
+
         var servers = ReferenceExpression.Create($"");
         foreach (var replica in replicas)
         {

@@ -23,4 +23,7 @@ public sealed class WebOptions
 
     /// <summary>Address of the Aspire dashboard, to which admins get links. Empty: no links.</summary>
     public string DashboardUrl { get; set; } = "";
+
+    /// <summary>Whether the system page asks the chunk store for its state.</summary>
+    public bool HasChunkStore { get; set; } = true;
 }

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
 using VideoPlatform.AppHost.Servers;
 
@@ -5,18 +6,21 @@ namespace VideoPlatform.AppHost.Running;
 
 /// <summary>
 /// Restarts processes that ended without a stop command, after 1, 2, 4 ... 30 s, because the orchestrator does not. A stopped process has
-/// the state "Stopping" first and stays stopped. A step that has succeeded is not restarted.
+/// the state "Stopping" first and stays stopped. A step that has succeeded is not restarted. A resource that ends without ever having
+/// been healthy is a <see cref="StartFailure"/>; a process gets a second attempt, because it may only have lost a race for a port.
 /// </summary>
 internal sealed partial class RestartOnExit(
     ResourceNotificationService notifications,
     ResourceCommandService commands,
     ResourceLoggerService logs,
+    StartFailure failure,
     IConfiguration configuration,
     TimeProvider time,
     ILogger<RestartOnExit> logger
 )
 {
     private const int MaxLines = 3;
+    private const int MaxLinesOfFailure = 15;
 
     /// <summary>After running this long, a process's next exit counts as its first.</summary>
     private static readonly TimeSpan _stable = TimeSpan.FromMinutes(1);
@@ -30,12 +34,17 @@ internal sealed partial class RestartOnExit(
         Dictionary<string, Life> lives = [];
         await foreach (var now in notifications.WatchAsync(ct))
         {
-            if (now.Resource is not (ProjectResource or ServerProcess) || now.Snapshot.State?.Text is not { Length: > 0 } state)
+            if (
+                now.Resource is not (ProjectResource or ServerProcess or ContainerResource)
+                || now.Snapshot.State?.Text is not { Length: > 0 } state
+            )
             {
                 continue;
             }
 
             var life = lives.GetValueOrDefault(now.ResourceId) ?? (lives[now.ResourceId] = new());
+            // A step has no health check, and counts as healthy while it runs.
+            life.HasWorked |= RunMode.Runs(now.Resource) ? now.Snapshot.HealthStatus == HealthStatus.Healthy : now.Snapshot.ExitCode == 0;
             var before = life.State;
             if (state == before || !life.Restart.IsCompleted)
             {
@@ -53,8 +62,23 @@ internal sealed partial class RestartOnExit(
                 && (RunMode.Runs(now.Resource) || now.Snapshot.ExitCode != 0)
             )
             {
-                life.Exits = time.GetUtcNow() - life.Since > _stable ? 0 : life.Exits + 1;
-                life.Restart = RestartAsync(now, TimeSpan.FromSeconds(Math.Min(1 << Math.Min(life.Exits, 5), _maxDelay.TotalSeconds)), ct);
+                var isContainer = now.Resource is ContainerResource;
+                // What waits for a server fails to start when that server ends. Only the server's own lines say why.
+                var isOwnFault = before != KnownResourceStates.Waiting;
+                if (!life.HasWorked && isOwnFault && (isContainer || ++life.FailedStarts > 1))
+                {
+                    failure.Report(now.Resource.Name, await LastLinesAsync(now.ResourceId, MaxLinesOfFailure, ct));
+                }
+
+                if (!isContainer)
+                {
+                    life.Exits = time.GetUtcNow() - life.Since > _stable ? 0 : life.Exits + 1;
+                    life.Restart = RestartAsync(
+                        now,
+                        TimeSpan.FromSeconds(Math.Min(1 << Math.Min(life.Exits, 5), _maxDelay.TotalSeconds)),
+                        ct
+                    );
+                }
             }
         }
     }
@@ -62,7 +86,13 @@ internal sealed partial class RestartOnExit(
     private async Task RestartAsync(ResourceEvent ended, TimeSpan delay, CancellationToken ct)
     {
         await notifications.PublishUpdateAsync(ended.Resource, ended.ResourceId, now => now with { State = _crashed });
-        Log.Ended(logger, ended.ResourceId, ended.Snapshot.ExitCode, delay.TotalSeconds, await LastLinesAsync(ended.ResourceId, ct));
+        Log.Ended(
+            logger,
+            ended.ResourceId,
+            ended.Snapshot.ExitCode,
+            delay.TotalSeconds,
+            await LastLinesAsync(ended.ResourceId, MaxLines, ct)
+        );
         await Task.Delay(delay, time, ct);
         var result = await commands.ExecuteCommandAsync(ended.ResourceId, KnownResourceCommands.StartCommand, ct);
         if (!result.Success)
@@ -71,7 +101,7 @@ internal sealed partial class RestartOnExit(
         }
     }
 
-    private async Task<string> LastLinesAsync(string id, CancellationToken ct)
+    private async Task<string> LastLinesAsync(string id, int count, CancellationToken ct)
     {
         List<string> lines = [];
         await foreach (var batch in logs.GetAllAsync(id).WithCancellation(ct))
@@ -79,13 +109,22 @@ internal sealed partial class RestartOnExit(
             lines.AddRange(batch.Select(line => line.Content));
         }
 
-        // Lines begin with their time. The orchestrator's own lines come last.
-        return string.Join(Environment.NewLine, lines.Order(StringComparer.Ordinal).TakeLast(MaxLines));
+        // Lines begin with their time. Aspire's own lines matter only if the program wrote none. Stack frames would hide the error.
+        string[] noise = [" [sys] ", " command 'start'.", "   at "];
+        var own = lines.FindAll(line => !noise.Any(line.Contains));
+        return string.Join(
+            Environment.NewLine,
+            (own.Count > 0 ? own : lines).OrderBy(line => line.Split(' ')[0], StringComparer.Ordinal).TakeLast(count)
+        );
     }
 
     private sealed class Life
     {
         public string? State { get; set; }
+
+        public bool HasWorked { get; set; }
+
+        public int FailedStarts { get; set; }
 
         public int Exits { get; set; }
 

@@ -14,6 +14,16 @@ internal static class RunMode
 
     private static readonly TimeSpan _pollInterval = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>Does what must precede the model, which depends on the programs and the state folder.</summary>
+    public static void PrepareRun(this IDistributedApplicationBuilder builder)
+    {
+        if (builder.ExecutionContext.IsRunMode)
+        {
+            PinnedPrograms.Use(builder.Repository, PinnedPrograms.Platform);
+            FormatOneState.Migrate(StateFolder.Of(builder), usesContainers: !builder.RunsProcesses());
+        }
+    }
+
     /// <summary>
     /// Adds what a run needs beyond the model: one platform per state folder, built programs, restarts, and a report. Changes nothing in
     /// publish mode.
@@ -32,10 +42,13 @@ internal static class RunMode
             builder.Configuration["DcpPublisher:ContainerRuntime"] ??= AbsentEngine();
         }
 
+        // Stopping a start makes Aspire log every cancelled step, which would bury the reason.
+        StartFailure failure = new();
         builder.Services.AddLogging(logging =>
             logging
-                .AddFilter("Aspire.Hosting", LogLevel.Warning)
-                .AddFilter("Microsoft", LogLevel.Error)
+                .AddFilter("Aspire.Hosting", level => level >= LogLevel.Warning && !failure.Reason.IsCompleted)
+                .AddFilter(typeof(RestartOnExit).FullName, _ => !failure.Reason.IsCompleted)
+                .AddFilter("Microsoft", level => level >= LogLevel.Error && !failure.Reason.IsCompleted)
                 .AddFilter("Polly", LogLevel.Error)
                 .AddFilter("Microsoft.Extensions.Diagnostics.HealthChecks", LogLevel.None)
         ); // a failed check shows as the resource's state
@@ -44,7 +57,7 @@ internal static class RunMode
         builder.KeepStartOrder();
         builder.AddPlatformCommands();
         builder.AddServiceCommands();
-        builder.Services.AddRetryingHealthChecks().AddSingleton<RestartOnExit>().AddSingleton<StartReport>();
+        builder.Services.AddRetryingHealthChecks().AddSingleton<RestartOnExit>().AddSingleton<StartReport>().AddSingleton(failure);
         builder.Eventing.Subscribe<BeforeStartEvent>(
             async (start, ct) =>
             {
@@ -56,6 +69,18 @@ internal static class RunMode
                         $"Another platform is using {folder}. Stop it, or start this one with --ephemeral."
                     );
                 life.ApplicationStopped.Register(held.Dispose);
+                RequirePrograms(builder);
+                // Scripts wait for this file, and the last run's has other ports.
+                if (builder.Configuration[StartReport.FileSetting] is { } endpoints && File.Exists(endpoints))
+                {
+                    File.Delete(endpoints);
+                }
+
+                if (builder.RunsProcesses())
+                {
+                    builder.KeepServerOrigin();
+                }
+
                 await WaitForPortsAsync(builder, ct);
 
                 // Not hosted services: those start only after the orchestrator has started everything, waits included.
@@ -87,11 +112,39 @@ internal static class RunMode
     public static bool Runs(IResource resource) =>
         resource is (ProjectResource or ServerProcess or ContainerResource) && resource.Annotations.OfType<EndpointAnnotation>().Any();
 
-    public static void DeleteTemporaryState(this IDistributedApplicationBuilder builder)
+    /// <summary>Runs until the platform is stopped. Deletes temporary state, also after a start that failed.</summary>
+    public static void BuildAndRun(this IDistributedApplicationBuilder builder)
     {
+        var application = builder.Build();
+        var stopping = application.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+        try
+        {
+            application.Run();
+        }
+        catch (Exception exception) when (stopping.IsCancellationRequested && exception.GetBaseException() is OperationCanceledException)
+        {
+            // The platform was stopped during its start.
+        }
+
         if (builder.Configuration.GetValue<bool>(StateFolder.TemporarySetting))
         {
             Directory.Delete(StateFolder.Of(builder), recursive: true);
+        }
+    }
+
+    /// <summary>Names the missing step before anything starts. The servers' scripts do that for their own programs.</summary>
+    private static void RequirePrograms(IDistributedApplicationBuilder builder)
+    {
+        if (builder.RunsProcesses() && !OperatingSystem.IsLinux())
+        {
+            throw new DistributedApplicationException("Without Linux, the servers run as containers. Start Docker or Podman.");
+        }
+
+        if (builder.Configuration["transcoder:ffmpegPath"] is null && !PinnedPrograms.IsOnPath("ffmpeg"))
+        {
+            throw new DistributedApplicationException(
+                $"ffmpeg is missing. {(OperatingSystem.IsLinux() ? "Run: scripts/setup" : "Install it, and put it on PATH.")}"
+            );
         }
     }
 
@@ -99,12 +152,7 @@ internal static class RunMode
     /// Returns a container engine that this machine is unlikely to have. Otherwise the orchestrator runs the engine's client every few
     /// seconds, although no resource is a container.
     /// </summary>
-    private static string AbsentEngine() =>
-        (Environment.GetEnvironmentVariable("PATH") ?? "")
-            .Split(Path.PathSeparator)
-            .Any(folder => File.Exists(Path.Combine(folder, "podman")))
-            ? "docker"
-            : "podman";
+    private static string AbsentEngine() => PinnedPrograms.IsOnPath("podman") ? "docker" : "podman";
 
     /// <summary>Waits until the fixed ports are free, and reports a port that stays in use.</summary>
     private static async Task WaitForPortsAsync(IDistributedApplicationBuilder builder, CancellationToken ct)
@@ -158,7 +206,9 @@ internal static class RunMode
         }
         catch (Exception exception)
         {
-            await Console.Error.WriteLineAsync($"The platform is stopping because a part of the AppHost failed. {exception}");
+            var reason = exception is DistributedApplicationException ? exception.Message : $"a part of the AppHost failed. {exception}";
+            await Console.Error.WriteLineAsync($"The platform is stopping because {reason}");
+            Environment.ExitCode = 2;
             life.StopApplication();
         }
     }

@@ -21,6 +21,7 @@ internal static class RunOptions
             Environment.Exit(0);
         }
 
+        args = [.. FromFormerNames(args), .. args];
         var ephemeral = false;
         List<string> settings = [];
         for (var i = 0; i < args.Length; i++)
@@ -31,17 +32,16 @@ internal static class RunOptions
             {
                 case "--ephemeral":
                     ephemeral = true;
-                    settings.AddRange([
-                        $"--{StateFolder.Setting}={StateFolder.CreateTemporary()}",
-                        $"--{StateFolder.TemporarySetting}=true",
-                        "--DcpPublisher:RandomizePorts=true",
-                    ]);
+                    settings.Add("--DcpPublisher:RandomizePorts=true");
                     break;
                 case "--state":
                     settings.Add($"--{StateFolder.Setting}={Path.GetFullPath(Value())}");
                     break;
                 case "--endpoints":
                     settings.Add($"--{StartReport.FileSetting}={Path.GetFullPath(Value())}");
+                    break;
+                case "--minimal":
+                    settings.Add($"--{Replicas.MinimalSetting}=true");
                     break;
                 case "--containers":
                     settings.Add($"--{ServerProcesses.ContainersSetting}=true");
@@ -50,6 +50,12 @@ internal static class RunOptions
                     settings.Add(args[i]);
                     break;
             }
+        }
+
+        // A folder that the user has named is never deleted.
+        if (ephemeral && !settings.Exists(setting => setting.Contains(StateFolder.Setting, StringComparison.OrdinalIgnoreCase)))
+        {
+            settings.InsertRange(0, [$"--{StateFolder.Setting}={StateFolder.CreateTemporary()}", $"--{StateFolder.TemporarySetting}=true"]);
         }
 
         // Values that "dotnet run" reads from the launch profile, for programs that are started in another way.
@@ -70,6 +76,22 @@ internal static class RunOptions
                 )
         );
         return new() { Args = [.. settings] };
+    }
+
+    /// <summary>Translates the settings of the first release, from the command line or the environment, into options.</summary>
+    private static List<string> FromFormerNames(string[] args)
+    {
+        // The configuration would take the argument after a flag for its value.
+        string[] settings = [.. args.Where(arg => arg is not ("--ephemeral" or "--containers" or "--minimal"))];
+        var given = new ConfigurationBuilder().AddEnvironmentVariables().AddCommandLine(settings).Build();
+        string[] Option(string name, string option) => given[name] is { Length: > 0 } value ? [option, value] : [];
+        return
+        [
+            .. given.GetValue<bool>("LocalHosting:Ephemeral") ? (string[])["--ephemeral"] : [],
+            .. Option("LocalHosting:StateFolder", "--state"),
+            .. Option("LocalHosting:EndpointsFile", "--endpoints"),
+            .. Option("LocalHosting:LongestRestartDelaySeconds", "--Restart:MaxDelaySeconds"),
+        ];
     }
 
     private static string Loopback(int port, bool ephemeral)

@@ -1,29 +1,63 @@
-using System.Text.Json;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace VideoPlatform.AppHost.Running;
 
 /// <summary>Reports the start on the console: when each resource becomes healthy, and finally the addresses.</summary>
-internal sealed class StartReport(ResourceNotificationService notifications, IConfiguration configuration, TimeProvider time)
+internal sealed class StartReport(
+    ResourceNotificationService notifications,
+    DistributedApplicationModel model,
+    StartFailure failure,
+    IConfiguration configuration,
+    TimeProvider time
+)
 {
     public const string FileSetting = "Endpoints:File";
 
+    private static readonly TimeSpan _reminderInterval = TimeSpan.FromMinutes(1);
+
     /// <param name="resources">The resources that run, listed before other code adds to the model.</param>
+    /// <exception cref="DistributedApplicationException">A resource cannot start.</exception>
     public async Task RunAsync(IReadOnlyList<IResource> resources, CancellationToken ct)
+    {
+        var started = ReportAsync(resources, ct);
+        while (await Task.WhenAny(started, failure.Reason, Task.Delay(_reminderInterval, time, ct)) != started)
+        {
+            ct.ThrowIfCancellationRequested();
+            if (failure.Reason.IsCompleted)
+            {
+                throw new DistributedApplicationException(await failure.Reason);
+            }
+
+            await RemindAsync(resources, ct);
+        }
+
+        await started;
+    }
+
+    /// <summary>Says what the checks find of resources that run but are not healthy.</summary>
+    private async Task RemindAsync(IReadOnlyList<IResource> resources, CancellationToken ct)
+    {
+        foreach (var resource in resources)
+        {
+            var reports = notifications.TryGetCurrentState(resource.Name, out var now) ? now.Snapshot.HealthReports : [];
+            foreach (var report in reports.Where(report => report.Status == HealthStatus.Unhealthy))
+            {
+                Console.WriteLine($"         {resource.Name} is not healthy yet. {report.Description}");
+            }
+        }
+
+        Console.WriteLine($"         Still starting. The logs are in the dashboard: {LoginAt(await DashboardAsync(ct))}");
+    }
+
+    private async Task ReportAsync(IReadOnlyList<IResource> resources, CancellationToken ct)
     {
         var begun = time.GetTimestamp();
         var gateway = resources.FirstOrDefault(resource => resource.Name == "gateway");
         List<string> waited = [.. resources.Select(resource => resource.Name).Order(StringComparer.Ordinal)];
         Console.WriteLine($"Starting {waited.Count} resources. Ctrl-C stops them.");
         Dictionary<string, string> addresses = [];
-        HashSet<string> failed = [];
         await foreach (var now in notifications.WatchAsync(ct))
         {
-            if (now.Snapshot.State?.Text == KnownResourceStates.FailedToStart && failed.Add(now.Resource.Name))
-            {
-                Console.WriteLine($"         {now.Resource.Name} could not be started. Its log is in the dashboard: {DashboardLogin()}");
-            }
-
             if (now.Snapshot.HealthStatus != HealthStatus.Healthy || !waited.Remove(now.Resource.Name))
             {
                 continue;
@@ -48,13 +82,19 @@ internal sealed class StartReport(ResourceNotificationService notifications, ICo
             }
         }
 
+        var dashboard = await DashboardAsync(ct);
+        if (dashboard is not null)
+        {
+            addresses["dashboard"] = dashboard;
+        }
+
         Console.WriteLine(
             $"""
 
             All healthy after {time.GetElapsedTime(begun).TotalSeconds:0.0} s.
               Upload, watch, API   {addresses.GetValueOrDefault("gateway")}
               API documentation    {addresses.GetValueOrDefault("gateway")}/docs
-              Dashboard            {DashboardLogin()}
+              Dashboard            {LoginAt(dashboard)}
             """
         );
         if (configuration.GetValue<bool>(ChunkStoreResources.OpenSetting))
@@ -66,11 +106,12 @@ internal sealed class StartReport(ResourceNotificationService notifications, ICo
 
         if (configuration[FileSetting] is { } file)
         {
-            // Write and rename, so that a reader never finds an incomplete file.
-            await File.WriteAllTextAsync($"{file}.new", JsonSerializer.Serialize(addresses), ct);
-            File.Move($"{file}.new", file, overwrite: true);
+            await EndpointsFile.WriteAsync(file, addresses, ct);
         }
     }
 
-    private string DashboardLogin() => $"{configuration["ASPNETCORE_URLS"]?.Split(';')[0]}/login?t={configuration["AppHost:BrowserToken"]}";
+    private async Task<string?> DashboardAsync(CancellationToken ct) =>
+        AspireDashboard.EndpointIn(model.Resources) is { } endpoint ? await endpoint.GetValueAsync(ct) : null;
+
+    private string LoginAt(string? dashboard) => $"{dashboard}/login?t={configuration["AppHost:BrowserToken"]}";
 }

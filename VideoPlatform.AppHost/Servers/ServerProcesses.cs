@@ -47,7 +47,8 @@ internal static class ServerProcesses
         where T : ContainerResource
     {
         var app = server.ApplicationBuilder;
-        if (!app.RunsProcesses() && !(script.StartsWith("nginx", StringComparison.Ordinal) && app.HasOwnNginx()))
+        var isStore = script != "nginx";
+        if (!app.RunsProcesses() && (isStore || !app.HasOwnNginx()))
         {
             return server;
         }
@@ -84,10 +85,13 @@ internal static class ServerProcesses
             server.Resource is IResourceWithConnectionString
                 ? new ConnectedServerProcess(server.Resource, program, app.AppHostDirectory)
                 : new ServerProcess(server.Resource, program, app.AppHostDirectory);
+        var isPinned = isStore ? app.HasPinnedStores : app.PrefersPinned;
         app.Resources.Remove(server.Resource);
         app.AddResource(process)
             .WithArgs([.. files])
             .WithEnvironment("DATA", StateFolder.DataOf(app, server.Resource.Name))
+            .WithEnvironment("PROGRAMS", isPinned ? app.PinnedPrefix : "")
+            .WithEnvironment("SETUP", isStore && !isPinned && app.HasStoreData ? "VIDEOPLATFORM_PROGRAMS=distribution scripts/setup" : "")
             .WithListenPorts();
         ForwardEvents(app, server.Resource, process);
         return server;
@@ -109,17 +113,19 @@ internal static class ServerProcesses
     }
 
     /// <summary>
-    /// Whether servers run as processes in run mode. Without a setting, they do unless the orchestrator finds a running container engine.
+    /// Whether servers run as processes in run mode. Without a setting, they do if they have written the state folder, or if no container
+    /// engine runs.
     /// </summary>
     public static bool RunsProcesses(this IDistributedApplicationBuilder app) =>
-        app.ExecutionContext.IsRunMode && !(app.Configuration.GetValue<bool?>(ContainersSetting) ?? _engineRuns.Value);
+        app.ExecutionContext.IsRunMode
+        && !(app.Configuration.GetValue<bool?>(ContainersSetting) ?? (!app.HasStoreData && _engineRuns.Value));
 
     /// <summary>
-    /// Whether the gateway and the ingest run as processes even beside containers. A container reaches the services only through Aspire's
+    /// Whether the gateway runs as a process even beside containers. A container reaches the services only through Aspire's
     /// tunnel, which never starts with Podman 4.3, the version of Debian 12.
     /// </summary>
     private static bool HasOwnNginx(this IDistributedApplicationBuilder app) =>
-        app.ExecutionContext.IsRunMode && File.Exists("/usr/lib/nginx/modules/ngx_rtmp_module.so");
+        app.ExecutionContext.IsRunMode && OperatingSystem.IsLinux() && (app.PrefersPinned || File.Exists("/usr/sbin/nginx"));
 
     /// <summary>
     /// Returns a documented port, or <see langword="null"/> if this run uses free ports. Aspire randomizes only the ports of its proxy.

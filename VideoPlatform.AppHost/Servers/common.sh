@@ -21,11 +21,11 @@ exec 9> "$DATA/lock"
 flock --wait 40 9 || fail "Another server uses $DATA. Stop that platform, or start this one with --ephemeral."
 
 as=(env)
-# run_as ACCOUNT [PATH ...]: sets the prefix "as" for commands. They can reach DATA, PROGRAMS and each PATH. Without that account, it is "nobody".
+# run_as ACCOUNT [PATH ...]: sets the prefix "as" for commands. They can reach DATA, PROGRAMS and each PATH. Without that account, it is "daemon".
 run_as() {
   ((EUID == 0)) || return 0
   account=$1
-  id "$account" > /dev/null 2>&1 || account=nobody
+  id "$account" > /dev/null 2>&1 || account=daemon # not "nobody", which ffmpeg has while it reads uploads
   [[ $(stat -c %U "$DATA" "$DATA/lock" | uniq) == "$account" ]] || chown -R "$account:" "$DATA"
   # Below a folder of mode 700, the account needs a capability to pass. Docker grants only the second one. access() ignores both without the secure bit.
   local capability
@@ -67,8 +67,3 @@ free_port() {
   done
   fail "No free port was found from $1 to $(($1 + $2 - 1))."
 }
-
-# For nginx-rtmp.
-serve() { setpriv --pdeathsig KILL "${@:2}" & supervise "$1"; }
-together=(unshare --pid --fork --kill-child=KILL)
-((EUID == 0)) || together=(unshare --user --map-current-user --pid --fork --kill-child=KILL)

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Aspire.Hosting;
 using Aspire.Hosting.Testing;
 
 namespace AppHost.Tests;
@@ -9,12 +10,13 @@ namespace AppHost.Tests;
 public sealed class StartTests
 {
     [Fact]
+    [Trait("Category", "Soak")] // the lane that has the distribution's servers
     public async Task An_S3_server_that_lost_a_port_during_its_first_start_chooses_another()
     {
         using TcpListener other = new(IPAddress.Loopback, 0);
         other.Start();
         await using var run = await AppHostRun.CreateAsync(
-            [],
+            ["--VIDEOPLATFORM_PROGRAMS=distribution"],
             builder => builder.KeepOnly("minio", "storage-access-key", "storage-secret-key"),
             Ct
         );
@@ -31,15 +33,31 @@ public sealed class StartTests
     public async Task A_server_that_cannot_start_is_described_with_its_own_words_and_has_a_reserved_port()
     {
         await using var run = await LoneGateway.CreateAsync(_ => "nonsense;");
-        await run.Application.StartAsync(Ct);
 
-        await Poll.UntilAsync(
-            () => run.DescribeUnhealthyAsync(Ct),
-            text => text.StartsWith("gateway: ", StringComparison.Ordinal) && text.Contains("\"nonsense\"", StringComparison.Ordinal),
-            Timely.Within(10),
-            "nginx's complaint"
-        );
+        var failure = await Assert.ThrowsAsync<DistributedApplicationException>(() => run.StartAsync(Ct));
+
+        Assert.StartsWith("gateway cannot start.", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("\"nonsense\"", failure.Message, StringComparison.Ordinal);
         using TcpListener rival = new(IPAddress.Loopback, run.Application.GetEndpoint("gateway", "http").Port / 100 * 100);
         Assert.Throws<SocketException>(rival.Start);
+    }
+
+    [Fact]
+    public async Task A_folder_keeps_the_servers_that_wrote_it_and_a_missing_one_ends_the_run()
+    {
+        var state = Directory.CreateTempSubdirectory("state-");
+        var version = Path.Combine(state.CreateSubdirectory("data/postgres/pgdata").FullName, "PG_VERSION");
+        await File.WriteAllTextAsync(version, "7\n", Ct);
+
+        await using (AppHostProcess run = new("--minimal", "--ephemeral", "--state", state.FullName))
+        {
+            Assert.Equal(2, await run.ExitAsync());
+            Assert.Contains("cannot start. Its last lines:", run.Output, StringComparison.Ordinal);
+            Assert.Contains("Install the package postgresql-7.", run.Output, StringComparison.Ordinal);
+            Assert.DoesNotContain("   at ", run.Output, StringComparison.Ordinal);
+        }
+
+        Assert.Equal("7\n", await File.ReadAllTextAsync(version, Ct));
+        state.Delete(recursive: true);
     }
 }

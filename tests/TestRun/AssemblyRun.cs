@@ -38,7 +38,16 @@ internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesS
     /// <summary>Selects only the tests that compute for minutes in a full run. They get the CPU time that the others leave.</summary>
     public bool InBackground { get; init; }
 
-    public string Title => InBackground ? "Background" : Name;
+    /// <summary>The folder of an ffmpeg to use instead of the one on PATH.</summary>
+    public string? Ffmpeg { get; init; }
+
+    /// <summary>Selects only the sample that shows whether another version of ffmpeg works.</summary>
+    public bool IsSample { get; init; }
+
+    public string Title =>
+        InBackground ? "Background"
+        : IsSample ? Name.Replace("Tests", "OldFfmpeg")
+        : Name;
 }
 
 /// <summary>Runs one test assembly in its own process. Writes its output to NAME.log and its results to NAME.xml.</summary>
@@ -81,6 +90,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
             .. lane switch
             {
                 _ when assembly.InBackground => ["-trait", "Category=Background"],
+                _ when assembly.IsSample => ["-trait", "Ffmpeg=Sample"],
                 Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
                 Lane.Browser or Lane.Soak => ["-trait", $"Category={lane}"],
                 _ when names.Count > 0 => Without("Browser", "Soak", "Containers"),
@@ -98,6 +108,11 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
         foreach (var (variable, value) in environment)
         {
             start.Environment[variable] = value;
+        }
+
+        if (assembly.Ffmpeg is { } ffmpeg)
+        {
+            start.Environment["PATH"] = $"{ffmpeg}/bin:{start.Environment["PATH"]}";
         }
 
         start.Environment[Repository.ResultsVariable] = results;

@@ -2,19 +2,22 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Runtime.InteropServices;
+using Aspire.Hosting;
 using Testing;
 using TestRun;
+using VideoPlatform.AppHost.Servers;
 
 const string Help = """
-    ./test [--thorough | --full | --browser | --soak | --containers] [--seed N] [--coverage] [NAME ...]
+    ./test [--thorough | --full | --browser | --soak | --containers] [--ffmpeg VERSION] [--seed N] [--coverage] [NAME ...]
 
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock.
                  Includes long ones. Those of --browser and --soak also need their option
-      --thorough runs what CI runs: more unusual sources and kills, and the commands in the documents
+      --thorough runs what CI runs: more unusual sources and kills, the commands in the documents, and a sample with ffmpeg 5.1
       --full     runs the long tests too; less than an hour
       --browser  runs only the web client and hls.js, in Chromium
       --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade, a move; about an hour
       --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about 20 minutes
+      --ffmpeg VERSION  runs the media and live tests, or the named ones, with ffmpeg 5.1 or 7.1; needs micromamba
       --seed N   runs the classes in the order of an earlier run, which printed its seed at the start
       --coverage measures which lines and branches of each project the tests execute: coverage.md
 
@@ -25,6 +28,8 @@ var isCI = Environment.GetEnvironmentVariable("CI") == "true";
 var lane = Lane.Usual;
 var seed = Random.Shared.Next(1, 1_000_000);
 List<string> names = [];
+string? ffmpeg = null;
+static string? FfmpegOf(string version) => PinnedPrograms.PrefixOf(Repository.Root, $"ffmpeg-{version}");
 for (var i = 0; i < args.Length; i++)
 {
     switch (args[i])
@@ -49,6 +54,9 @@ for (var i = 0; i < args.Length; i++)
             break;
         case "--seed" when i + 1 < args.Length && int.TryParse(args[i + 1], CultureInfo.InvariantCulture, out var given):
             (seed, i) = (given, i + 1);
+            break;
+        case "--ffmpeg" when i + 1 < args.Length && FfmpegOf(args[i + 1]) is { } installed:
+            (ffmpeg, i) = (installed, i + 1);
             break;
         case "--coverage":
             break; // scripts/coverage has started this process
@@ -96,6 +104,23 @@ TestAssembly[] assemblies =
     new("Media.Tests", 600, SharesServers: false),
     new("Web.Tests", 100, SharesServers: false),
 ];
+var encoding = Array.FindAll(assemblies, assembly => assembly.Name is "Media.Tests" or "Worker.Tests");
+if (ffmpeg is not null)
+{
+    assemblies = [.. (names.Count > 0 ? assemblies : encoding).Select(assembly => assembly with { Ffmpeg = ffmpeg })];
+}
+else if (lane == Lane.Thorough && names.Count == 0)
+{
+    if (FfmpegOf("5.1") is { } oldest)
+    {
+        assemblies = [.. assemblies, .. encoding.Select(assembly => assembly with { Ffmpeg = oldest, IsSample = true })];
+    }
+    else
+    {
+        Console.WriteLine("Only the distribution's ffmpeg is tested. The sample with ffmpeg 5.1 needs micromamba.");
+    }
+}
+
 ConcurrentQueue<TestAssembly> waiting = new(
     assemblies.Where(assembly =>
         lane switch
@@ -110,7 +135,17 @@ ConcurrentQueue<AssemblyRun> runs = [];
 await using (Servers servers = new() { AsContainers = lane == Lane.Containers, KeepsObjectsInMemory = isShort })
 {
     var sharing = waiting.Count(assembly => assembly.SharesServers);
-    var started = sharing > 0 ? servers.InitializeAsync().AsTask() : Task.CompletedTask;
+    try
+    {
+        await (sharing > 0 ? servers.InitializeAsync() : ValueTask.CompletedTask);
+    }
+    catch (Exception exception) when (exception.GetBaseException() is DistributedApplicationException || exception is TimeoutException)
+    {
+        await servers.DisposeAsync();
+        Console.WriteLine($"\n{exception.Message}\n\n0 passed, 1 failed");
+        return 1;
+    }
+
     async Task RunAsync(TestAssembly assembly, IEnumerable<(string, string)> environment)
     {
         AssemblyRun run = new(assembly, lane, isShort, results);
@@ -123,7 +158,7 @@ await using (Servers servers = new() { AsContainers = lane == Lane.Containers, K
     {
         if (lane == Lane.Full && names.Count == 0)
         {
-            await started; // it uses no server, but would start its own without their addresses
+            // It uses no server, but would start its own without their addresses.
             await RunAsync(new("Storage.Tests", 600) { InBackground = true }, servers.Variables);
         }
     }
@@ -132,11 +167,6 @@ await using (Servers servers = new() { AsContainers = lane == Lane.Containers, K
     {
         while (!stop.IsCancellationRequested && waiting.TryDequeue(out var assembly))
         {
-            if (assembly.SharesServers)
-            {
-                await started;
-            }
-
             await RunAsync(assembly, assembly.SharesServers ? servers.Variables : []);
             if (assembly.SharesServers && Interlocked.Decrement(ref sharing) == 0)
             {
@@ -145,7 +175,7 @@ await using (Servers servers = new() { AsContainers = lane == Lane.Containers, K
         }
     }
 
-    await Task.WhenAll([started, RunInBackgroundAsync(), .. Enumerable.Range(0, atATime).Select(_ => RunWaitingAsync())]);
+    await Task.WhenAll([RunInBackgroundAsync(), .. Enumerable.Range(0, atATime).Select(_ => RunWaitingAsync())]);
 }
 
 Console.WriteLine("\nThe slowest tests, seconds:");

@@ -4,6 +4,7 @@ using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using VideoPlatform.AppHost.Running;
 
 namespace Testing;
 
@@ -25,7 +26,9 @@ public sealed class AppHostRun : IAsyncDisposable
     ];
 
     private readonly PortBlock _ports = PortBlock.Reserve();
-    private readonly DirectoryInfo _state = Directory.CreateTempSubdirectory("videoplatform-test-");
+
+    /// <summary>Closed to other users and with a space in its name, as a home folder can be.</summary>
+    private readonly DirectoryInfo _state = Directory.CreateTempSubdirectory("videoplatform test-");
     private DistributedApplication? _application;
 
     private AppHostRun() { }
@@ -52,8 +55,6 @@ public sealed class AppHostRun : IAsyncDisposable
     )
     {
         AppHostRun run = new();
-        // Servers run under their own accounts and need to enter the folder.
-        File.SetUnixFileMode(run._state.FullName, (UnixFileMode)0b111_001_001);
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.VideoPlatform_AppHost>(
             [
                 $"--State:Folder={run._state.FullName}",
@@ -96,14 +97,29 @@ public sealed class AppHostRun : IAsyncDisposable
 
     /// <summary>Starts everything, and waits until it is healthy.</summary>
     /// <exception cref="TimeoutException">Names each resource that is not healthy, with its state and the end of its log.</exception>
+    /// <exception cref="DistributedApplicationException">A resource cannot start. Has its last lines.</exception>
     public async Task StartAsync(CancellationToken ct)
     {
         using var within = CancellationTokenSource.CreateLinkedTokenSource(ct);
         within.CancelAfter(_startWithin);
-        try
+        async Task BecomeHealthyAsync()
         {
             await Application.StartAsync(within.Token);
             await HealthyAsync(within.Token);
+        }
+
+        try
+        {
+            var failure = Application.Services.GetRequiredService<StartFailure>().Reason;
+            var healthy = BecomeHealthyAsync();
+            if (await Task.WhenAny(healthy, failure) == failure)
+            {
+                await within.CancelAsync();
+                await healthy.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                throw new DistributedApplicationException(await failure);
+            }
+
+            await healthy;
         }
         catch (OperationCanceledException exception) when (!ct.IsCancellationRequested)
         {

@@ -22,7 +22,7 @@ public sealed class Servers : IAsyncLifetime
 
     private AppHostRun? _own;
 
-    /// <summary>Whether to run the images that deployments use, instead of Debian's servers.</summary>
+    /// <summary>Whether to run the images that deployments use, instead of processes.</summary>
     public bool AsContainers { get; init; }
 
     /// <summary>Whether Ceph stores objects in memory. That is much cheaper, but the long tests store too much for it.</summary>
@@ -53,9 +53,7 @@ public sealed class Servers : IAsyncLifetime
             builder =>
             {
                 foreach (
-                    var resource in builder
-                        .Resources.Where(resource => resource is ProjectResource || resource.Name is "gateway" or "ingest")
-                        .ToList()
+                    var resource in builder.Resources.Where(resource => resource is ProjectResource || resource.Name is "gateway").ToList()
                 )
                 {
                     builder.Resources.Remove(resource);
@@ -100,7 +98,7 @@ public sealed class Servers : IAsyncLifetime
         {
             await own.DisposeAsync();
         }
-        else
+        else if (Postgres.Length > 0)
         {
             await MigratedDatabase.DropAllAsync(Postgres);
         }

@@ -169,6 +169,6 @@ public sealed class VStackExamples(Platform platform)
             script = script.Replace(written, $"{address.Host}:{address.Port}", StringComparison.Ordinal);
         }
 
-        return await Scripts.RunAsync(folder, "/usr/bin/python3", ["-c", script.Replace("PLAYER", _player, StringComparison.Ordinal)]);
+        return await Scripts.RunAsync(folder, TestPrograms.Python, ["-c", script.Replace("PLAYER", _player, StringComparison.Ordinal)]);
     }
 }

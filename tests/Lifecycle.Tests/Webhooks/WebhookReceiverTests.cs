@@ -152,7 +152,7 @@ public sealed class WebhookReceiverTests(SharedStore shared) : IClassFixture<Sha
             "\n\nimport sys\nsys.stdin.reconfigure(encoding='utf-8', newline='')\nprint(verify_webhook(sys.stdin.read(), "
             + "sys.argv[1], sys.argv[2]))\n";
         using var python = Process.Start(
-            new ProcessStartInfo("/usr/bin/python3", ["-X", "utf8", "-c", Snippet + Call, signature, secret])
+            new ProcessStartInfo(TestPrograms.Python, ["-X", "utf8", "-c", Snippet + Call, signature, secret])
             {
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,

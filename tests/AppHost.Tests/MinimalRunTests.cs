@@ -1,0 +1,58 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using AppHost.Tests.Deployments;
+using Aspire.Hosting.ApplicationModel;
+
+namespace AppHost.Tests;
+
+public sealed class MinimalRunTests
+{
+    [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task It_plays_an_upload_with_one_replica_each_and_prints_a_dashboard_link_that_signs_in()
+    {
+        await using AppHostProcess run = new("--minimal", "--ephemeral");
+        var addresses = await run.HealthyAsync();
+
+        var lists = JsonNode.Parse(await File.ReadAllTextAsync(run.EndpointsFile, Ct))!;
+        Assert.All(["upload-api", "streaming-api", "processing-worker"], name =>
+            Assert.Equal(addresses[$"{name}-1"], (string?)Assert.Single(lists[name]!.AsArray()))
+        );
+        Assert.Empty(lists["storage-node"]!.AsArray());
+        Assert.DoesNotContain("storage-metadata", addresses);
+
+        using var account = await PlatformAccount.RegisterAsync(new(addresses["gateway"]));
+        var video = await account.UploadAsync(new ByteArrayContent(await Smoke.ClipAsync()));
+        Assert.NotEmpty((await account.PlayAsync(video, Smoke.Within)).Video);
+        using var nodes = await account.Http.GetAsync("/videos", Ct);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, nodes.StatusCode);
+
+        var link = run.Output.Split().Last(word => word.Contains("/login?t=", StringComparison.Ordinal));
+        Assert.StartsWith($"{addresses["dashboard"]}/", link, StringComparison.Ordinal);
+        using HttpClient browser = new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
+        using var login = await browser.GetAsync(link, Ct);
+        Assert.Equal("/", login.Headers.Location?.OriginalString);
+    }
+
+    /// <summary>The dashboard names a span's peer after a resource with the same address.</summary>
+    [Fact]
+    public async Task Only_Postgres_and_its_databases_have_its_address()
+    {
+        List<string> names = [];
+        await using var run = await AppHostRun.CreateAsync(
+            [],
+            builder =>
+                names.AddRange(
+                    builder
+                        .Resources.OfType<IResourceWithConnectionString>()
+                        .Where(resource =>
+                            resource.ConnectionStringExpression.ValueExpression.Contains("{postgres.", StringComparison.Ordinal)
+                        )
+                        .Select(resource => resource.Name)
+                ),
+            Ct
+        );
+
+        Assert.Equal(["postgres", "storagedb", "videodb"], names.Order(StringComparer.Ordinal));
+    }
+}

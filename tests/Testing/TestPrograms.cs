@@ -1,0 +1,26 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
+using VideoPlatform.AppHost.Servers;
+
+namespace Testing;
+
+/// <summary>Gives tests the programs of scripts/setup, also if <c>dotnet test</c> or an IDE has started them.</summary>
+public static class TestPrograms
+{
+    private const string List = "tests";
+
+    /// <summary>The Python that has aiohttp. Another one can be first on PATH.</summary>
+    public static string Python =>
+        Path.Combine(
+            !PinnedPrograms.PrefersDistribution && PinnedPrograms.PrefixOf(Repository.Root, List) is { } pinned ? pinned : "/usr",
+            "bin/python3"
+        );
+
+    [ModuleInitializer]
+    [SuppressMessage("Usage", "CA2255", Justification = "Every test assembly loads this one to order its tests.")]
+    internal static void PutOnPath()
+    {
+        PinnedPrograms.Use(Repository.Root, List);
+        PinnedPrograms.Use(Repository.Root, PinnedPrograms.Platform);
+    }
+}
