@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace AppHost.Tests.Deployments;
 
 /// <summary>Builds the images, and installs the platform as docs/deploy.md says: from a copy of deploy/, on free loopback ports.</summary>
+/// <remarks>ENGINE chooses Docker or Podman, as for the scripts. With REUSE_IMAGES=1, the images with the tag "test" must exist.</remarks>
 public sealed partial class ComposeStack : IAsyncLifetime
 {
     private static readonly TimeSpan _commandWithin = TimeSpan.FromMinutes(20);
@@ -40,7 +41,7 @@ public sealed partial class ComposeStack : IAsyncLifetime
             ],
             Ct
         );
-        await RunAsync($"VERSION=test '{Repository.PathOf("deploy/build")}' && deploy/start 127.0.0.1");
+        await RunAsync($"[[ -n ${{REUSE_IMAGES:-}} ]] || VERSION=test '{Repository.PathOf("deploy/build")}'; deploy/start 127.0.0.1");
     }
 
     /// <summary>
@@ -57,7 +58,7 @@ public sealed partial class ComposeStack : IAsyncLifetime
                 "-c",
                 $$"""
                 [[ ! -e deploy ]] || { . deploy/common.sh; cd ..; ln -sf deploy/.env .env; }
-                beside() { podman run -d --name "${project}_$1" --network "${project}_default" --network-alias "$@"; }
+                beside() { $ENGINE run -d --name "${project}_$1" --network "${project}_default" --network-alias "$@"; }
                 {{commands}}
                 """,
             ],
@@ -70,12 +71,13 @@ public sealed partial class ComposeStack : IAsyncLifetime
             $$"""
             logs=${{{Repository.ResultsVariable}}:-.}/containers
             mkdir -p "$logs"
-            for each in $(podman ps -a --format '{{"{{.Names}}"}}' --filter "name=^${project}_"); do
-              podman logs "$each" &>> "$logs/${each#*_}.log"
-              podman rm -fv -t 0 "$each"
+            for each in $($ENGINE ps -a --format '{{"{{.Names}}"}}' --filter "name=^${project}[_-]"); do
+              $ENGINE logs "$each" &>> "$logs/${each#*[_-]}.log"
+              $ENGINE stop -t 0 "$each"
+              $ENGINE rm -fv "$each"
             done
-            podman volume ls -q --filter "name=^${project}_" | xargs -r podman volume rm
-            podman network rm -f "${project}_default"
+            $ENGINE volume ls -q --filter "name=^${project}_" | xargs -r $ENGINE volume rm
+            $ENGINE network ls -q --filter "name=^${project}_" | xargs -r $ENGINE network rm
             """
         );
 

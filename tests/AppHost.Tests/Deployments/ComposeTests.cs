@@ -37,7 +37,7 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         );
         await _account.PostAsync("/api/v1/webhooks", new { url = "http://receiver/hook", events = new { video_ready = true } });
         var video = await Smoke.RunAsync(_account, stack.Ingest, stack.SmartClient);
-        await LoggedAsync("receiver", $"{video}");
+        await LoggedAsync("${project}_receiver", $"{video}");
     }
 
     [Theory]
@@ -56,11 +56,12 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
     public async Task Every_service_grows_and_shrinks_under_load_and_a_worker_is_drained()
     {
         const string Each = "for each in upload-api live-api streaming-api processing-worker web; do deploy/scale $each";
+        const string LastWorker = "$(containers_of processing-worker | tail -n 1)";
         await using Traffic traffic = new(_account, _clip);
         await stack.RunAsync($"{Each} 2; [[ $(containers_of $each | wc -l) == 2 ]]; done");
         await traffic.GoesOnAsync();
-        await stack.RunAsync("podman kill -s USR1 ${project}_processing-worker_2");
-        await LoggedAsync("processing-worker_2", "This worker is drained");
+        await stack.RunAsync($"$ENGINE kill -s USR1 {LastWorker}");
+        await LoggedAsync(LastWorker, "This worker is drained");
         await stack.RunAsync($"{Each} 1; [[ $(containers_of $each | wc -l) == 1 ]]; done");
         await traffic.GoesOnAsync();
         await stack.RunAsync("deploy/scale processing-worker 2");
@@ -107,12 +108,13 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         stack.RunAsync(
             """
             port=${project:0:13}
-            ip link add $port address 02:00:00:00:00:01 master $(podman network inspect -f '{{.NetworkInterface}}' ${project}_default) \
+            [[ $ENGINE == podman ]] && bridge='{{.NetworkInterface}}' || bridge='br-{{slice .Id 0 12}}'
+            ip link add $port address 02:00:00:00:00:01 master $($ENGINE network inspect -f "$bridge" ${project}_default) \
               type veth peer name ${port}b
             beside client --entrypoint sleep localhost/videoplatform/web:test 600
-            podman exec ${project}_client getent ahostsv4 minio && found=1 || found=0
+            $ENGINE exec ${project}_client getent ahostsv4 minio && found=1 || found=0
             ip link delete $port
-            ((found)) && podman exec ${project}_client timeout 10 getent ahostsv4 minio
+            ((found)) && $ENGINE exec ${project}_client timeout 10 getent ahostsv4 minio
             """
         );
 
@@ -125,9 +127,9 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
             for each in $(grep -oP '^\w+_DATABASE_PASSWORD' .env) POSTGRES_PASSWORD MESSAGING_PASSWORD STORAGE_SECRET_KEY WEB_SECRET; do
               put $each $(openssl rand -hex 24)
             done
-            podman exec -e PGPASSWORD="$(podman exec ${project}_postgres_1 printenv POSTGRES_PASSWORD)" ${project}_postgres_1 \
+            $ENGINE exec -e PGPASSWORD="$($ENGINE exec $(containers_of postgres) printenv POSTGRES_PASSWORD)" $(containers_of postgres) \
               psql -U postgres -c "alter role postgres password '$(value POSTGRES_PASSWORD)'"
-            podman exec ${project}_messaging_1 rabbitmqctl change_password guest $(value MESSAGING_PASSWORD)
+            $ENGINE exec $(containers_of messaging) rabbitmqctl change_password guest $(value MESSAGING_PASSWORD)
             deploy/replace minio migrations storage-metadata processing-worker streaming-api live-api upload-api web
             """
         );
@@ -154,7 +156,7 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         await SurvivesAsync(
             """
             beside other-s3 -e MINIO_ROOT_USER=$(value STORAGE_ACCESS_KEY) -e MINIO_ROOT_PASSWORD=$(value STORAGE_SECRET_KEY) \
-              $(grep -oP 'image: \K.*/minio[:@].*' deploy/compose.yaml) server /data
+              $(cd deploy && image_of minio) server /data
             deploy/backup place
             deploy/compose down -t 30 upload-api live-api processing-worker
             deploy/backup place
@@ -178,7 +180,7 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
 
     private Task<string> LoggedAsync(string container, string text) =>
         Poll.UntilAsync(
-            () => stack.RunAsync($"podman logs ${{project}}_{container} 2>&1"),
+            () => stack.RunAsync($"$ENGINE logs {container} 2>&1"),
             log => log.Contains(text, StringComparison.Ordinal),
             Smoke.Within,
             $"'{text}' in the log of {container}"
