@@ -8,4 +8,4 @@ services:
 hooks:
   prepackage:
     shell: sh
-    run: deploy/build --programs
+    run: deploy/build --programs --arch amd64

@@ -13,7 +13,7 @@ internal static class Images
         return line.Split("@sha256:") is [_, var digest] ? server.WithImageSHA256(digest) : server.WithImageTag(line[(image.Length + 1)..]);
     }
 
-    /// <summary>Adds nginx with NAME.conf.template. Its image has the Debian packages that a run without containers uses.</summary>
+    /// <summary>Adds Debian's nginx with NAME.conf.template.</summary>
     public static IResourceBuilder<ContainerResource> AddNginx(this IDistributedApplicationBuilder builder, string name) =>
         builder
             .AddDockerfile(name, ".", "Servers/nginx-image/Dockerfile")

@@ -5,10 +5,10 @@ ARG RUNTIME=dotnet
 
 FROM ${BASE} AS dotnet
 # ffmpeg's packages bring drivers for graphics cards, which are half of the image.
-RUN printf 'path-exclude=%s\n' '/usr/share/doc/*' '/usr/share/man/*' '/usr/share/locale/*' '/usr/lib/*/dri/*' '/usr/lib/*/libLLVM*' '/usr/lib/*/libz3*' \
-      > /etc/dpkg/dpkg.cfg.d/small \
+RUN printf 'path-exclude=%s\n' '/usr/share/doc/*' '/usr/share/man/*' '/usr/share/locale/*' \
+      '/usr/lib/*/dri/*' '/usr/lib/*/libgallium*' '/usr/lib/*/libLLVM*' '/usr/lib/*/libz3*' > /etc/dpkg/dpkg.cfg.d/small \
     && apt-get update && apt-get upgrade -y \
-    && apt-get install -y --no-install-recommends ca-certificates libssl3 libstdc++6 \
+    && apt-get install -y --no-install-recommends ca-certificates libssl3t64 libstdc++6 \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt /var/log/* \
     && useradd --uid 1654 --no-create-home --home-dir /tmp --shell /usr/sbin/nologin videoplatform \
     && install -d -o videoplatform -g videoplatform /data

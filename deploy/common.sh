@@ -26,6 +26,9 @@ containers_of() {
   $ENGINE ps -a --format '{{.Names}}' --filter "label=com.docker.compose.project=$project" --filter "label=com.docker.compose.service=$1" | sort -V
 }
 
+# The published image of a store. Empty for a service whose image deploy/build makes.
+image_of() { sed -n "/^  $1:\$/,/^\$/ s/^    image: \([^\$].*\)/\1/p" compose.yaml; }
+
 # The variable of .env with a service's number of replicas. Fails for a service that can have only one.
 replicas_variable() { grep -oFw "$(tr a-z- A-Z_ <<< "$1")_REPLICAS" <(grep -v '^#' compose.yaml); }
 
@@ -65,7 +68,7 @@ is_ready() { # SERVICE CONTAINER
   case $1 in
     migrations) [[ $(timeout 5 $ENGINE wait "$2") == 0 ]] ;;
     gateway) is_healthy ;;
-    postgres | messaging | minio | ingest) $ENGINE exec "$2" true ;; # their clients retry
+    postgres | messaging | minio) $ENGINE exec "$2" true ;; # their clients retry
     *) $ENGINE exec "$2" bash -c 'exec 3<> /dev/tcp/127.0.0.1/$HTTP_PORTS && printf "GET /ready HTTP/1.0\r\n\r\n" >&3 && grep -q "^HTTP/1.1 200" <&3' ;;
   esac
 }

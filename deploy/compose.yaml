@@ -38,7 +38,7 @@ services:
 
   minio:
     <<: *any
-    image: docker.io/minio/minio:RELEASE.2025-04-22T22-12-26Z
+    image: docker.io/pgsty/silo:RELEASE.2026-11-12T00-00-00Z
     mem_limit: ${MINIO_MEMORY:-2g}
     command: ["server", "/data"]
     volumes: ["minio-data:/data"]
@@ -46,27 +46,13 @@ services:
       MINIO_ROOT_USER: "${STORAGE_ACCESS_KEY}"
       MINIO_ROOT_PASSWORD: "${STORAGE_SECRET_KEY}"
 
-  ingest:
-    <<: *service
-    image: ${IMAGES:-localhost/videoplatform}/ingest:${VERSION:-latest}
-    build:
-      context: ../VideoPlatform.AppHost
-      dockerfile: Servers/nginx-image/Dockerfile
-      args: ["BASE=debian:12.13-slim", "SITE=ingest"]
-    mem_limit: ${INGEST_MEMORY:-512m}
-    ports: ["${INGEST_PORT:-1935}:1935"]
-    volumes: ["ingest-tmp:/tmp"]
-    environment:
-      LIVE_API: "live-api:8080"
-      RTMP_PORT: "1935"
-
   gateway:
     <<: *service
     image: ${IMAGES:-localhost/videoplatform}/gateway:${VERSION:-latest}
     build:
       context: ../VideoPlatform.AppHost
       dockerfile: Servers/nginx-image/Dockerfile
-      args: ["BASE=debian:12.13-slim", "SITE=gateway"]
+      args: ["BASE=debian:13.7-slim", "SITE=gateway"]
     mem_limit: ${GATEWAY_MEMORY:-512m}
     ports: ["${HTTPS_PORT}:8443", "${HTTP_PORT}:8081"]
     volumes: ["gateway-tmp:/tmp", "./private/certificates:/certificates:ro"]
@@ -89,7 +75,7 @@ services:
     build:
       context: ../artifacts/publish
       dockerfile: ../../deploy/Dockerfile
-      args: ["BASE=debian:12.13-slim", "RUNTIME=dotnet", "PROGRAM=VideoPlatform.Migrations"]
+      args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=VideoPlatform.Migrations"]
     restart: on-failure
     mem_limit: ${MIGRATIONS_MEMORY:-512m}
     volumes: ["migrations-tmp:/tmp"]
@@ -123,7 +109,7 @@ services:
     build:
       context: ../artifacts/publish
       dockerfile: ../../deploy/Dockerfile
-      args: ["BASE=debian:12.13-slim", "RUNTIME=media", "PROGRAM=Upload.Api"]
+      args: ["BASE=debian:13.7-slim", "RUNTIME=media", "PROGRAM=Upload.Api"]
     mem_limit: ${UPLOAD_API_MEMORY:-2g}
     deploy:
       replicas: ${UPLOAD_API_REPLICAS:-1}
@@ -151,7 +137,7 @@ services:
     build:
       context: ../artifacts/publish
       dockerfile: ../../deploy/Dockerfile
-      args: ["BASE=debian:12.13-slim", "RUNTIME=dotnet", "PROGRAM=Live.Api"]
+      args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Live.Api"]
     mem_limit: ${LIVE_API_MEMORY:-512m}
     deploy:
       replicas: ${LIVE_API_REPLICAS:-1}
@@ -174,13 +160,31 @@ services:
       Accounts__Secret: "${ACCOUNT_SECRET}"
       Gateway__Networks: "${GATEWAY_NETWORKS}"
 
+  ingest:
+    <<: *service
+    image: ${IMAGES:-localhost/videoplatform}/ingest:${VERSION:-latest}
+    build:
+      context: ../artifacts/publish
+      dockerfile: ../../deploy/Dockerfile
+      args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Live.Ingest"]
+    mem_limit: ${INGEST_MEMORY:-512m}
+    ports: ["${INGEST_PORT:-1935}:1935"]
+    volumes: ["ingest-tmp:/tmp"]
+    environment:
+      OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
+      ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
+      HTTP_PORTS: "8080"
+      LIVE_API: "live-api:8080"
+      RTMP_PORT: "1935"
+      Gateway__Networks: "${GATEWAY_NETWORKS}"
+
   storage-metadata:
     <<: *service
     image: ${IMAGES:-localhost/videoplatform}/storage-metadata:${VERSION:-latest}
     build:
       context: ../artifacts/publish
       dockerfile: ../../deploy/Dockerfile
-      args: ["BASE=debian:12.13-slim", "RUNTIME=dotnet", "PROGRAM=Storage.Metadata"]
+      args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Storage.Metadata"]
     mem_limit: ${STORAGE_METADATA_MEMORY:-512m}
     ports: ["127.0.0.1:${STORAGE_METADATA_PORT:-8090}:8080"]
     volumes: ["storage-metadata-tmp:/tmp"]
@@ -201,7 +205,7 @@ services:
     build:
       context: ../artifacts/publish
       dockerfile: ../../deploy/Dockerfile
-      args: ["BASE=debian:12.13-slim", "RUNTIME=dotnet", "PROGRAM=Storage.Node"]
+      args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Storage.Node"]
     mem_limit: ${STORAGE_NODE_1_MEMORY:-512m}
     ports: ["127.0.0.1:${STORAGE_NODE_1_PORT:-8081}:8080"]
     volumes: ["storage-node-1-data:/data", "storage-node-1-tmp:/tmp"]
@@ -295,7 +299,7 @@ services:
     build:
       context: ../artifacts/publish
       dockerfile: ../../deploy/Dockerfile
-      args: ["BASE=debian:12.13-slim", "RUNTIME=dotnet", "PROGRAM=Smart.Client"]
+      args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Smart.Client"]
     mem_limit: ${SMART_CLIENT_MEMORY:-512m}
     ports: ["127.0.0.1:${SMART_CLIENT_PORT:-8888}:8080"]
     volumes: ["smart-client-tmp:/tmp"]
@@ -312,7 +316,7 @@ services:
     build:
       context: ../artifacts/publish
       dockerfile: ../../deploy/Dockerfile
-      args: ["BASE=debian:12.13-slim", "RUNTIME=media", "PROGRAM=Processing.Worker"]
+      args: ["BASE=debian:13.7-slim", "RUNTIME=media", "PROGRAM=Processing.Worker"]
     mem_limit: ${PROCESSING_WORKER_MEMORY:-6g}
     deploy:
       replicas: ${PROCESSING_WORKER_REPLICAS:-1}
@@ -344,7 +348,7 @@ services:
     build:
       context: ../artifacts/publish
       dockerfile: ../../deploy/Dockerfile
-      args: ["BASE=debian:12.13-slim", "RUNTIME=dotnet", "PROGRAM=Streaming.Api"]
+      args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Streaming.Api"]
     mem_limit: ${STREAMING_API_MEMORY:-1g}
     deploy:
       replicas: ${STREAMING_API_REPLICAS:-1}
@@ -372,7 +376,7 @@ services:
     build:
       context: ../artifacts/publish
       dockerfile: ../../deploy/Dockerfile
-      args: ["BASE=debian:12.13-slim", "RUNTIME=dotnet", "PROGRAM=VideoPlatform.Web"]
+      args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=VideoPlatform.Web"]
     mem_limit: ${WEB_MEMORY:-512m}
     deploy:
       replicas: ${WEB_REPLICAS:-1}
@@ -393,11 +397,11 @@ volumes:
   postgres-data:
   messaging-data:
   minio-data:
-  ingest-tmp:
   gateway-tmp:
   migrations-tmp:
   upload-api-tmp:
   live-api-tmp:
+  ingest-tmp:
   storage-metadata-tmp:
   storage-node-1-data:
   storage-node-1-tmp:

@@ -152,6 +152,7 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         var args = build["args"]!.AsObject().ToDictionary(arg => arg.Key, arg => arg.Value!.GetValue<string>());
         var program = args.GetValueOrDefault("PROGRAM", name)
             .Replace("VideoPlatform.", "", StringComparison.Ordinal)
+            .Replace("Live.Ingest", "ingest", StringComparison.Ordinal) // the name that operators' registries have
             .Replace('.', '-')
             .ToLowerInvariant();
         Line($"image: ${{IMAGES:-localhost/videoplatform}}/{program}:${{VERSION:-latest}}");
