@@ -2,18 +2,21 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace Live.Ingest.Sessions;
 
-/// <summary>A client's request to publish or play <c>NAME?key=KEY</c>. Other parameters are ignored.</summary>
+/// <summary>A client's request to publish or play <c>NAME?key=KEY</c>. Other parameters are not passed on.</summary>
 internal sealed class StreamClaim
 {
     /// <summary>The only application.</summary>
     public const string Application = "live";
+
+    private static readonly string[] _callbackFields = ["app", "call", "name"];
 
     public StreamClaim(bool publishes, string path)
     {
         var parts = path.Split('?', 2);
         Publishes = publishes;
         Name = parts[0];
-        Key = parts is [_, var query] && QueryHelpers.ParseQuery(query).GetValueOrDefault("key") is [{ } key] ? key : "";
+        var query = QueryHelpers.ParseQuery(parts.ElementAtOrDefault(1));
+        Key = !_callbackFields.Any(query.ContainsKey) && query.GetValueOrDefault("key") is [{ } key] ? key : "";
     }
 
     public bool Publishes { get; }
@@ -21,7 +24,7 @@ internal sealed class StreamClaim
     /// <summary>Must not be logged before Live.Api has accepted it: in a mistyped URL it contains the key.</summary>
     public string Name { get; }
 
-    /// <summary>Empty unless the client has sent exactly one.</summary>
+    /// <summary>Empty, and therefore refused, unless the query has exactly one key and no other field of the callbacks.</summary>
     public string Key { get; }
 
     /// <summary>Accepts what encoders append to the application: a slash, Flash's default instance, or a query.</summary>

@@ -70,7 +70,7 @@ public sealed class Platform : IAsyncDisposable
     public IReadOnlyList<string> Workers { get; }
 
     /// <summary>The platform's own processes, without servers.</summary>
-    public IEnumerable<string> Services => _run.Running.Except(["postgres", "messaging", "minio", "gateway", "ingest", "peer"]);
+    public IEnumerable<string> Services => _run.Running.Except(["postgres", "messaging", "minio", "gateway", "peer"]);
 
     public static async Task<Platform> StartAsync(PlatformOptions options, Action<Platform> own, CancellationToken ct)
     {
