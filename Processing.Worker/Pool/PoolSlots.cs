@@ -16,7 +16,8 @@ public sealed class PoolSlots(WorkerOptions options)
     private long _livePixelsPerSecond = options.LivePixelsPerSecond;
     private int _kept;
 
-    public int Total => options.Slots;
+    /// <summary>.NET takes the affinity and the limits of the cgroup into account in both numbers.</summary>
+    public int Total { get; } = options.SlotsFor(Environment.ProcessorCount, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
 
     /// <summary>What a slot can encode for live streams, or <see langword="null"/> if not measured yet.</summary>
     public long? LivePixelsPerSecond

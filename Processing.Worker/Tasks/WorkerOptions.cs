@@ -9,15 +9,27 @@ public sealed class WorkerOptions
     private const string Between = "Worker:{0} must be between {1} and {2}.";
     private const string NotNegative = "Worker:{0} must not be negative.";
 
-    /// <summary>Tasks that this process runs in parallel, if each needs one slot.</summary>
-    [Range(1, 64, ErrorMessage = Between)]
-    public int Slots { get; set; } = 1;
+    private const int MaxSlots = 64;
+    private const long SlotBytes = 1L << 30;
+
+    /// <summary>Tasks that this process runs in parallel, if each needs one slot. Not set: see <see cref="SlotsFor"/>.</summary>
+    [Range(1, MaxSlots, ErrorMessage = Between)]
+    public int? Slots { get; set; }
+
+    /// <summary>Workers that share this one's cores and memory, including itself.</summary>
+    [Range(1, 10_000, ErrorMessage = Between)]
+    public int WorkersPerMachine { get; set; } = 1;
+
+    /// <summary>Returns the configured slots, or this worker's share of those that have a core for each thread and 1 GiB.</summary>
+    internal int SlotsFor(int cores, long memoryBytes) =>
+        Slots ?? (int)Math.Clamp(Math.Min(cores / Threads, memoryBytes / SlotBytes) / WorkersPerMachine, 1, MaxSlots);
 
     /// <summary>Address space of each ffmpeg in bytes. 0: a quarter of the machine's memory over the slots, at least 4 GiB.</summary>
     [Range(0, long.MaxValue, ErrorMessage = NotNegative)]
     public long MemoryBytes { get; set; }
 
-    internal long MemoryOfTask => MemoryBytes > 0 ? MemoryBytes : FfmpegPrograms.MemoryFor(Slots);
+    /// <summary>Default slots do not lower it: a source that fits must not fail because the machine has more cores.</summary>
+    internal long MemoryOfTask => MemoryBytes > 0 ? MemoryBytes : FfmpegPrograms.MemoryFor(Slots ?? 1);
 
     /// <summary>Parent of each process's folder for scratch files and cached sources. Empty: <c>transcoder:tempDir</c>.</summary>
     public string ScratchPath { get; set; } = "";

@@ -103,6 +103,7 @@ public sealed class Platform : IAsyncDisposable
 
         Dictionary<string, string> worker = new(StringComparer.Ordinal)
         {
+            ["Worker__Slots"] = "1",
             ["Worker__Threads"] = options.Threads.ToString(CultureInfo.InvariantCulture),
         };
         if (!options.HasOpening)

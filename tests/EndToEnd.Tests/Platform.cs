@@ -271,6 +271,7 @@ public sealed class Platform : IAsyncLifetime
             ("Accounts__AdminEmail", AdminEmail),
             ("Accounts__AdminPassword", AdminPassword),
             ("Worker__ScratchPath", Scratch),
+            ("Worker__Slots", "1"),
             ("Worker__Preset", "superfast"),
             ("Worker__LivePreset", "superfast"),
             ("Worker__LivePixelsPerSecond", "20000000"), // set, because measuring it would start an extra process
