@@ -1,7 +1,8 @@
-using System.Runtime.InteropServices;
+using System.Diagnostics;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using VideoPlatform.Portability;
 
 namespace VideoPlatform.Data;
 
@@ -17,9 +18,6 @@ public sealed partial class FaultPoints(
     ILogger<FaultPoints> logger
 )
 {
-    private const int SigKill = 9;
-    private const int SigStop = 19;
-
     private readonly string? _directory = environment.IsDevelopment() ? configuration["FaultPoints:Directory"] : null;
 
     /// <summary>Passes the point. Returns immediately unless a test has armed it.</summary>
@@ -41,10 +39,9 @@ public sealed partial class FaultPoints(
         switch (action.Split(' '))
         {
             case ["kill"]:
-                _ = Kill(Environment.ProcessId, SigKill);
+                Process.GetCurrentProcess().Kill();
                 break;
-            case ["stop"]:
-                _ = Kill(Environment.ProcessId, SigStop);
+            case ["stop"] when ProcessControl.TrySuspend():
                 break;
             case ["delay", var seconds]:
                 await Task.Delay(TimeSpan.FromSeconds(double.Parse(seconds)), time, ct);
@@ -74,10 +71,6 @@ public sealed partial class FaultPoints(
 
         return File.ReadAllText(taken).Trim();
     }
-
-    [LibraryImport("libc", EntryPoint = "kill")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int Kill(int pid, int signal);
 
     private static partial class Log
     {

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using VideoPlatform.Portability;
 
 namespace VideoPlatform.ServiceDefaults;
 
@@ -22,9 +23,14 @@ public sealed class FileSender(ConnectionContext connection, PipeWriter output, 
 
     public override long UnflushedBytes => output.UnflushedBytes;
 
-    /// <summary>Gives every connection of the server a sender.</summary>
+    /// <summary>Gives every connection of the server a sender, on Linux.</summary>
     public static void AddTo(IServiceCollection services)
     {
+        if (!HostSystem.IsLinux)
+        {
+            return;
+        }
+
         // A flush then ends only when the socket has all its bytes, so that a file cannot overtake its headers.
         services.Configure<SocketTransportOptions>(transport => transport.MaxWriteBufferSize = 1);
         services.Configure<KestrelServerOptions>(kestrel => kestrel.ConfigureEndpointDefaults(endpoint => endpoint.Use(Insert)));

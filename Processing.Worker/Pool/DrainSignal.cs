@@ -1,4 +1,4 @@
-using System.Runtime.InteropServices;
+using VideoPlatform.Portability;
 
 namespace Processing.Worker.Pool;
 
@@ -8,17 +8,10 @@ namespace Processing.Worker.Pool;
 /// </summary>
 internal sealed partial class DrainSignal(WorkerFitness fitness, PoolSlots slots, ILogger<DrainSignal> logger) : BackgroundService
 {
-    /// <summary>SIGUSR1 on Linux. .NET has no name for it, but accepts its number.</summary>
-    private const PosixSignal UserSignal = (PosixSignal)10;
-
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         TaskCompletionSource received = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var registration = PosixSignalRegistration.Create(UserSignal, context =>
-        {
-            context.Cancel = true; // by default, the signal ends the process
-            received.TrySetResult();
-        });
+        using var registration = ProcessControl.OnUserSignal(() => received.TrySetResult());
         await received.Task.WaitAsync(stoppingToken);
         await fitness.DrainAsync(stoppingToken);
         for (var changed = slots.Changed; !slots.IsIdle; changed = slots.Changed)

@@ -1,3 +1,5 @@
+using VideoPlatform.Portability;
+
 namespace Processing.Worker.Tasks;
 
 /// <summary>The scratch disk has too little free space for a task.</summary>
@@ -38,11 +40,16 @@ public sealed partial class ScratchSpace : IDisposable
         RemoveDead(parent);
         var name = $"{Prefix}{Environment.ProcessId}-{Guid.NewGuid():N}";
         // Locked before it gets its final name. Otherwise a worker that starts now could remove it as a dead process's folder.
-        var staged = Path.Combine(parent, $".{name}");
+        // Windows cannot rename a folder that has an open file.
+        var staged = Path.Combine(parent, HostSystem.IsUnix ? $".{name}" : name);
         SandboxFiles.CreatePassage(staged);
         _lock = new(Path.Combine(staged, LockName), FileMode.Create, FileAccess.ReadWrite, FileShare.None);
         Root = Path.Combine(parent, name);
-        Directory.Move(staged, Root);
+        if (staged != Root)
+        {
+            Directory.Move(staged, Root);
+        }
+
         Sources = Path.Combine(Root, "sources");
         SandboxFiles.CreatePassage(Sources);
     }

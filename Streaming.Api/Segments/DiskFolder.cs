@@ -1,4 +1,5 @@
 using Microsoft.Win32.SafeHandles;
+using VideoPlatform.Portability;
 
 namespace Streaming.Api.Segments;
 
@@ -11,7 +12,6 @@ public sealed class DiskFolder : IDisposable
     private const string Prefix = "replica-";
     private const string LockSuffix = ".lock";
     private const int Tries = 3;
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
     private readonly FileStream _lock;
     private long _files;
@@ -21,10 +21,10 @@ public sealed class DiskFolder : IDisposable
     public DiskFolder(string? root)
     {
         root ??= $"{System.IO.Path.GetTempPath()}videoplatform-streaming-{Environment.UserName}";
-        Directory.CreateDirectory(root, OwnerOnly);
+        FileRights.CreatePrivateFolder(root);
         RemoveOrphans(root);
         (Path, _lock) = Take(root);
-        Directory.CreateDirectory(Path, OwnerOnly);
+        FileRights.CreatePrivateFolder(Path);
     }
 
     public string Path { get; }

@@ -1,4 +1,5 @@
 using VideoPlatform.AppHost.State;
+using VideoPlatform.Portability;
 
 namespace VideoPlatform.AppHost.Running;
 
@@ -20,7 +21,7 @@ internal static class BuiltPrograms
                 .WithAnnotation(
                     new ExecutableAnnotation
                     {
-                        Command = Path.Combine(output.Parent!.Parent!.FullName, name, output.Name, name),
+                        Command = Path.Combine(output.Parent!.Parent!.FullName, name, output.Name, Executables.FileNameOf(name)),
                         WorkingDirectory = Path.GetDirectoryName(path)!,
                     }
                 )

@@ -4,6 +4,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using VideoPlatform.AppHost.Servers;
 using VideoPlatform.AppHost.State;
+using VideoPlatform.Portability;
 
 namespace VideoPlatform.AppHost.Running;
 
@@ -140,7 +141,7 @@ internal static class RunMode
             throw new DistributedApplicationException("Without Linux, the servers run as containers. Start Docker or Podman.");
         }
 
-        if (builder.Configuration["transcoder:ffmpegPath"] is null && !PinnedPrograms.IsOnPath("ffmpeg"))
+        if (builder.Configuration["transcoder:ffmpegPath"] is null && Executables.Find("ffmpeg") is null)
         {
             throw new DistributedApplicationException(
                 $"ffmpeg is missing. {(OperatingSystem.IsLinux() ? "Run: scripts/setup" : "Install it, and put it on PATH.")}"
@@ -152,7 +153,7 @@ internal static class RunMode
     /// Returns a container engine that this machine is unlikely to have. Otherwise the orchestrator runs the engine's client every few
     /// seconds, although no resource is a container.
     /// </summary>
-    private static string AbsentEngine() => PinnedPrograms.IsOnPath("podman") ? "docker" : "podman";
+    private static string AbsentEngine() => Executables.Find("podman") is null ? "podman" : "docker";
 
     /// <summary>Waits until the fixed ports are free, and reports a port that stays in use.</summary>
     private static async Task WaitForPortsAsync(IDistributedApplicationBuilder builder, CancellationToken ct)

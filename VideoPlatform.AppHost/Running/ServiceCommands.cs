@@ -1,7 +1,7 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json;
+using VideoPlatform.Portability;
 
 namespace VideoPlatform.AppHost.Running;
 
@@ -22,7 +22,7 @@ internal static class ServiceCommands
                     .WithCommand(
                         Drain,
                         "Drain",
-                        DrainAsync,
+                        context => Task.FromResult(SendDrain(context)),
                         new()
                         {
                             IconName = "PauseCircle",
@@ -52,7 +52,7 @@ internal static class ServiceCommands
         }
     }
 
-    private static async Task<ExecuteCommandResult> DrainAsync(ExecuteCommandContext context)
+    private static ExecuteCommandResult SendDrain(ExecuteCommandContext context)
     {
         var notifications = context.Services.GetRequiredService<ResourceNotificationService>();
         if (
@@ -63,12 +63,9 @@ internal static class ServiceCommands
             return CommandResults.Failure("The worker is not running.");
         }
 
-        // The shell has its own kill. The program is not installed on every machine.
-        using var kill = Process.Start("bash", ["-c", $"kill -USR1 {Convert.ToInt32(pid, CultureInfo.InvariantCulture)}"]);
-        await kill.WaitForExitAsync(context.CancellationToken);
-        return kill.ExitCode == 0
+        return ProcessControl.TrySendUserSignal(Convert.ToInt32(pid, CultureInfo.InvariantCulture))
             ? CommandResults.Success("The worker claims nothing more. Its log says when it can be stopped.")
-            : CommandResults.Failure("The worker has ended.");
+            : CommandResults.Failure(HostSystem.IsUnix ? "The worker has ended." : "Draining needs signals, which this system lacks.");
     }
 
     private static async Task<ExecuteCommandResult> DecommissionAsync(

@@ -35,7 +35,4 @@ public static class PinnedPrograms
 
         Environment.SetEnvironmentVariable("DOTNET_ROOT", Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory()));
     }
-
-    public static bool IsOnPath(string program) =>
-        SearchPath.Any(folder => File.Exists(Path.Combine(folder, program)) || File.Exists(Path.Combine(folder, $"{program}.exe")));
 }

@@ -1,3 +1,5 @@
+using VideoPlatform.Portability;
+
 namespace VideoPlatform.AppHost.State;
 
 /// <summary>
@@ -10,23 +12,10 @@ internal sealed class PersistedSecret(string file, GenerateParameterDefault gene
     {
         if (!File.Exists(file))
         {
-            Directory.CreateDirectory(
-                Path.GetDirectoryName(file)!,
-                UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
-            );
+            FileRights.CreatePrivateFolder(Path.GetDirectoryName(file)!);
             // Write and rename, so that a crash never leaves an incomplete secret.
             var written = $"{file}.new";
-            using (
-                StreamWriter writer = new(
-                    written,
-                    new FileStreamOptions
-                    {
-                        Mode = FileMode.Create,
-                        Access = FileAccess.Write,
-                        UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-                    }
-                )
-            )
+            using (StreamWriter writer = new(FileRights.CreatePrivateFile(written, FileMode.Create)))
             {
                 writer.Write(generated.GetDefaultValue());
             }

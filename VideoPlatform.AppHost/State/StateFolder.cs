@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using VideoPlatform.Portability;
 
 namespace VideoPlatform.AppHost.State;
 
@@ -62,7 +63,7 @@ internal static class StateFolder
 
         var folder = Directory.CreateTempSubdirectory(TemporaryPrefix).FullName;
         // The servers run as users of their own, who must be able to pass through the folder.
-        File.SetUnixFileMode(folder, (UnixFileMode)0b111_001_001);
+        FileRights.SetMode(folder, (UnixFileMode)0b111_001_001);
         return folder;
     }
 

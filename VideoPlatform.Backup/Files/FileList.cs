@@ -1,19 +1,15 @@
 using System.Runtime.CompilerServices;
+using VideoPlatform.Portability;
 
 namespace VideoPlatform.Backup.Files;
 
 /// <summary>A list in a temporary file, because a platform can have more objects than fit into memory. It has one line per file.</summary>
 internal sealed class FileList : IAsyncDisposable
 {
-    private readonly FileStream _file = new(
+    private readonly FileStream _file = FileRights.CreatePrivateFile(
         Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()),
-        new FileStreamOptions
-        {
-            Mode = FileMode.CreateNew,
-            Access = FileAccess.ReadWrite,
-            Options = FileOptions.DeleteOnClose | FileOptions.Asynchronous,
-            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-        }
+        FileMode.CreateNew,
+        FileOptions.DeleteOnClose | FileOptions.Asynchronous
     );
     private readonly StreamWriter _lines;
     private readonly Lock _adding = new();

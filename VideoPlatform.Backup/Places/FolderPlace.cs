@@ -1,12 +1,10 @@
-using System.Diagnostics;
+using VideoPlatform.Portability;
 
 namespace VideoPlatform.Backup.Places;
 
 /// <summary>A folder that only its owner can enter: the databases contain password hashes.</summary>
 internal sealed class FolderPlace(string root) : IBackupPlace
 {
-    private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
-
     /// <summary>Ends the names of files that are being written.</summary>
     private const string Incomplete = ".incomplete";
 
@@ -15,10 +13,10 @@ internal sealed class FolderPlace(string root) : IBackupPlace
         var path = PathOf(name);
         if (!Directory.Exists(root))
         {
-            Directory.CreateDirectory(root, Private);
+            FileRights.CreatePrivateFolder(root);
         }
 
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!, Private);
+        FileRights.CreatePrivateFolder(Path.GetDirectoryName(path)!);
         var incomplete = path + Incomplete;
         try
         {
@@ -47,7 +45,7 @@ internal sealed class FolderPlace(string root) : IBackupPlace
 
     public IAsyncEnumerable<string> ListAsync(string folder, CancellationToken ct) =>
         (Directory.Exists(PathOf(folder)) ? Directory.EnumerateFiles(PathOf(folder), "*", SearchOption.AllDirectories) : [])
-            .Select(path => Path.GetRelativePath(root, path))
+            .Select(path => Path.GetRelativePath(root, path).Replace(Path.DirectorySeparatorChar, '/'))
             .ToAsyncEnumerable();
 
     public Task DeleteAsync(IEnumerable<string> names, CancellationToken ct)
@@ -68,20 +66,12 @@ internal sealed class FolderPlace(string root) : IBackupPlace
         return Task.CompletedTask;
     }
 
-    /// <summary>One flush of the file system instead of one for each small file.</summary>
-    public async Task FlushAsync(CancellationToken ct)
-    {
-        using var sync = Process.Start("sync", ["--file-system", root]);
-        await sync.WaitForExitAsync(ct);
-        if (sync.ExitCode != 0)
-        {
-            throw new IOException($"{root} could not be flushed to the disk.");
-        }
-    }
+    public Task FlushAsync(CancellationToken ct) => Task.Run(() => Disks.FlushTree(root), ct).WaitAsync(ct);
 
     /// <exception cref="InvalidDataException">The name leads out of the folder.</exception>
     private string PathOf(string name) =>
-        Path.GetFullPath(Path.Combine(root, name)) is var path && path.StartsWith($"{root.TrimEnd('/')}/", StringComparison.Ordinal)
+        Path.GetFullPath(Path.Combine(root, name)) is var path
+        && path.StartsWith(root.TrimEnd(Path.DirectorySeparatorChar) + Path.DirectorySeparatorChar, StringComparison.Ordinal)
             ? path
             : throw new InvalidDataException($"{name} is not the name of a file of a backup");
 }

@@ -41,8 +41,6 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
     /// <summary>Processes between pipes write no files.</summary>
     private const long PipeFileBytes = 1 << 20;
 
-    private const string MaxExpendable = "1000";
-
     private readonly ProcessStarter _starter = new();
     private readonly InstalledPrograms _installed = new(time);
     private readonly SemaphoreSlim _detecting = new(1, 1);
@@ -93,7 +91,7 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
     {
         var sandbox = await SandboxAsync(ct);
         // By its full path: the wrappers would silently skip a program that they cannot reach, and run the next on the PATH.
-        var found = InstalledPrograms.Find(programs.PathOf(tool));
+        var found = Executables.Find(programs.PathOf(tool));
         List<string> files = source is null ? [] : [source];
         if (found is not null && (sandbox.ConfinesFiles || sandbox.Root))
         {
@@ -124,14 +122,7 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
             start,
             launch.Sandbox.ConfinesFiles ? new Confinement(launch.Readable, [start.WorkingDirectory], hasNetwork) : null
         );
-        try
-        {
-            await File.WriteAllTextAsync($"/proc/{process.Id}/oom_score_adj", MaxExpendable);
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or InvalidOperationException)
-        {
-            // The process has already ended, or this is not Linux.
-        }
+        ProcessControl.MakeExpendable(process.Id);
         return process;
     }
 
@@ -159,10 +150,12 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
             RedirectStandardInput = true,
             UseShellExecute = false,
         };
-        // The environment contains secrets, so the child inherits only PATH.
-        var path = start.Environment["PATH"];
+        // The environment contains secrets, so the child inherits only what it needs.
         start.Environment.Clear();
-        start.Environment["PATH"] = path;
+        foreach (var name in Executables.EssentialVariables)
+        {
+            start.Environment[name] = Environment.GetEnvironmentVariable(name);
+        }
         start.Environment["LC_ALL"] = "C.UTF-8";
         // From 7.0, each output has two threads. glibc would reserve 64 MiB for each, which counts against the memory limit.
         start.Environment["MALLOC_ARENA_MAX"] = "2";

@@ -80,7 +80,7 @@ internal sealed record FfmpegSandbox(bool Limits, IReadOnlyList<string> Network,
     /// <summary>Tests each wrapper once with a program that does nothing.</summary>
     public static async Task<FfmpegSandbox> DetectAsync(ProcessStarter starter, InstalledPrograms installed, CancellationToken ct)
     {
-        if (!OperatingSystem.IsLinux())
+        if (!HostSystem.IsLinux)
         {
             return None;
         }

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 
 namespace VideoPlatform.Media.Ffmpeg;
@@ -15,38 +14,38 @@ internal sealed partial class InstalledPrograms(TimeProvider time)
 
     private readonly ConcurrentDictionary<string, IReadOnlyList<string>> _files = new(StringComparer.Ordinal);
 
-    /// <returns>The full path, or <see langword="null"/> if there is no such program.</returns>
-    public static string? Find(string program) =>
-        (program.Contains('/', StringComparison.Ordinal) ? "" : Environment.GetEnvironmentVariable("PATH") ?? "")
-            .Split(Path.PathSeparator)
-            .Select(folder => Path.GetFullPath(Path.Combine(folder, program)))
-            .FirstOrDefault(path => File.Exists(RealPath(path, 0)) && File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserExecute));
-
     /// <summary>Lists the files and folders of a program, with links resolved. The distribution's own programs need none.</summary>
     public async Task<IReadOnlyList<string>> FilesOfAsync(string program, CancellationToken ct)
     {
-        if (Find(program) is not { } found || RealPath(found, 0) is not { } real || Path.GetDirectoryName(real) is "/usr/bin" or "/bin")
+        if (
+            Executables.Find(program) is not { } found
+            || Executables.RealPath(found) is not { } real
+            || Path.GetDirectoryName(real) is "/usr/bin" or "/bin"
+        )
         {
             return [];
         }
         if (!_files.TryGetValue(real, out var files))
         {
             var needed = real.StartsWith(NixStore, StringComparison.Ordinal) ? [NixStore] : await NeededByAsync(real, ct);
-            _files[real] = files = [real, .. needed.Select(path => RealPath(path, 0)).OfType<string>().Distinct(StringComparer.Ordinal)];
+            _files[real] = files = [
+                real,
+                .. needed.Select(path => Executables.RealPath(path)).OfType<string>().Distinct(StringComparer.Ordinal),
+            ];
         }
         return files;
     }
 
     public static bool IsScript(string program)
     {
-        using var file = Find(program) is { } path ? File.OpenRead(path) : Stream.Null;
+        using var file = Executables.Find(program) is { } path ? File.OpenRead(path) : Stream.Null;
         return file.ReadByte() == '#' && file.ReadByte() == '!';
     }
 
     private async Task<IEnumerable<string>> NeededByAsync(string program, CancellationToken ct)
     {
         var folder = Path.GetDirectoryName(program)!;
-        if (IsScript(program) || Find("ldd") is not { } ldd)
+        if (IsScript(program) || Executables.Find("ldd") is not { } ldd)
         {
             // What it loads is unknown, so it gets the usual folders of its installation.
             return Path.GetFileName(folder) == "bin" ? [folder, $"{folder}/../lib", $"{folder}/../lib64", $"{folder}/../libexec"] : [];
@@ -54,7 +53,7 @@ internal sealed partial class InstalledPrograms(TimeProvider time)
 
         // Libraries load their neighbours at run time, which ldd does not show. Any folder but "lib" could be a home.
         return (await LibrariesAsync(ldd, program, ct))
-            .Select(library => RealPath(library, 0))
+            .Select(library => Executables.RealPath(library))
             .OfType<string>()
             .Select(library => Directory.GetParent(library) is { Name: "lib" or "lib64" } parent ? parent.FullName : library)
             .Append($"{folder}/../ssl/cacert.pem"); // conda's root certificates
@@ -80,7 +79,4 @@ internal sealed partial class InstalledPrograms(TimeProvider time)
     /// <summary>Matches the paths in "libx.so.1 => /a/libx.so.1 (0x7f00)" and "/b/ld.so => /c/ld.so (0x7f00)".</summary>
     [GeneratedRegex(@"(?<path>/.*?) (?:=>|\(0x)", RegexOptions.NonBacktracking)]
     private static partial Regex Library { get; }
-
-    [LibraryImport("libc", EntryPoint = "realpath", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial string? RealPath(string path, nint buffer);
 }

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics;
 
 namespace VideoPlatform.Media.Ffmpeg;
@@ -28,7 +29,7 @@ internal sealed class ProcessStarter : IDisposable
         int id;
         try
         {
-            if (confinement is not null)
+            if (confinement is not null && HostSystem.IsLinux)
             {
                 Landlock.ConfineThread(confinement);
             }
@@ -45,9 +46,10 @@ internal sealed class ProcessStarter : IDisposable
         try
         {
             using var process = Process.GetProcessById(id);
-            process.WaitForExitAsync(_disposed.Token).GetAwaiter().GetResult();
+            process.WaitForExitAsync(_disposed.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
+            process.Kill(); // not every system has a parent-death signal
         }
-        catch (Exception failure) when (failure is ArgumentException or InvalidOperationException or OperationCanceledException)
+        catch (Exception failure) when (failure is ArgumentException or InvalidOperationException or Win32Exception)
         {
             // The process has ended, or ends now with this thread.
         }

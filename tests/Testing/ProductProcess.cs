@@ -12,12 +12,18 @@ public sealed class ProductProcess : IAsyncDisposable
     /// <param name="program">The path of its assembly.</param>
     /// <param name="environment">Variables in addition to the test's own.</param>
     public ProductProcess(string program, IEnumerable<string> arguments, params IEnumerable<(string Name, string Value)> environment)
+        : this([], program, arguments, environment) { }
+
+    /// <param name="launcher">A command that replaces itself with the program, such as taskset.</param>
+    public ProductProcess(
+        string[] launcher,
+        string program,
+        IEnumerable<string> arguments,
+        IEnumerable<(string Name, string Value)> environment
+    )
     {
-        ProcessStartInfo start = new("dotnet", ["exec", program, .. arguments])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
+        string[] command = [.. launcher, "dotnet", "exec", program, .. arguments];
+        ProcessStartInfo start = new(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true };
         start.Environment.Remove("ASPNETCORE_URLS"); // it would override the program's own settings
         foreach (var (name, value) in environment)
         {

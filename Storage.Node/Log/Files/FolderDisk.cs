@@ -1,15 +1,11 @@
-using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using VideoPlatform.Portability;
 
 namespace Storage.Node.Log.Files;
 
 /// <summary>Real files in one folder.</summary>
-public sealed partial class FolderDisk(string folder) : ILogDisk
+public sealed class FolderDisk(string folder) : ILogDisk
 {
-    private const int NoSpace = 28; // ENOSPC
-    private const int QuotaExceeded = 122; // EDQUOT
-    private const int ReadOnly = 0; // O_RDONLY
-
     private readonly DriveInfo _drive = new(folder);
 
     public IReadOnlyList<string> Names() => [.. Directory.EnumerateFiles(folder).Select(path => Path.GetFileName(path))];
@@ -22,20 +18,7 @@ public sealed partial class FolderDisk(string folder) : ILogDisk
 
     public void Delete(string name) => File.Delete(PathOf(name));
 
-    /// <summary>Calls fsync on the folder, because that of a file does not cover its name. .NET cannot open folders.</summary>
-    public void FlushFolder()
-    {
-        using SafeFileHandle opened = new(OpenFolder(folder, ReadOnly), ownsHandle: true);
-        if (opened.IsInvalid)
-        {
-            throw new IOException($"open({folder}) failed with errno {Marshal.GetLastPInvokeError()}.");
-        }
-
-        if (SyncFolder(opened) < 0)
-        {
-            throw new IOException($"fsync({folder}) failed with errno {Marshal.GetLastPInvokeError()}.");
-        }
-    }
+    public void FlushFolder() => Disks.FlushFolder(folder);
 
     /// <summary>Counts like df: space that is reserved for root is neither used nor free.</summary>
     public double UsedPercent()
@@ -51,7 +34,7 @@ public sealed partial class FolderDisk(string folder) : ILogDisk
         {
             return action();
         }
-        catch (IOException exception) when (exception.HResult is NoSpace or QuotaExceeded)
+        catch (IOException exception) when (Disks.IsFull(exception))
         {
             throw new DiskFullException("The disk is full.", exception);
         }
@@ -62,12 +45,6 @@ public sealed partial class FolderDisk(string folder) : ILogDisk
         File.OpenHandle(PathOf(name), mode, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete);
 
     private string PathOf(string name) => Path.Combine(folder, name);
-
-    [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int OpenFolder(string path, int flags);
-
-    [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
-    private static partial int SyncFolder(SafeFileHandle opened);
 
     private sealed class LogFile(SafeFileHandle handle, string path) : ILogFile
     {

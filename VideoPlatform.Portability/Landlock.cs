@@ -1,19 +1,23 @@
 using System.ComponentModel;
 using System.Runtime.InteropServices;
+using System.Runtime.Versioning;
+using static VideoPlatform.Portability.Libc;
+using static VideoPlatform.Portability.LinuxLibc;
 
-namespace VideoPlatform.Media.Ffmpeg;
+namespace VideoPlatform.Portability;
 
 /// <summary>What a process can access besides the system's programs and libraries, regardless of its user.</summary>
 /// <param name="Readable">Files and folders.</param>
 /// <param name="Writable">Folders, including everything created in them.</param>
 /// <param name="HasNetwork">Whether the process can connect. It can never listen.</param>
-internal sealed record Confinement(IReadOnlyList<string> Readable, IReadOnlyList<string> Writable, bool HasNetwork);
+public sealed record Confinement(IReadOnlyList<string> Readable, IReadOnlyList<string> Writable, bool HasNetwork);
 
 /// <summary>
 /// Restricts access to files, TCP and signals with Linux's landlock(7), which needs no privileges. A thread restricts itself, and every
 /// process that it starts inherits the restriction. It cannot be removed.
 /// </summary>
-internal static partial class Landlock
+[SupportedOSPlatform("linux")]
+public static class Landlock
 {
     private const int CreateRuleset = 444;
     private const int AddRule = 445;
@@ -74,8 +78,7 @@ internal static partial class Landlock
     ];
 
     /// <summary>The kernel's Landlock version, or 0 if it has none.</summary>
-    public static int Version { get; } =
-        OperatingSystem.IsLinux() && Syscall(CreateRuleset, 0, 0, 1, 0) is > 0 and var version ? (int)version : 0;
+    public static int Version { get; } = Syscall(CreateRuleset, 0, 0, 1, 0) is > 0 and var version ? (int)version : 0;
 
     /// <exception cref="Win32Exception">The kernel refused.</exception>
     public static unsafe void ConfineThread(Confinement confinement)
@@ -150,16 +153,4 @@ internal static partial class Landlock
                 Marshal.GetLastPInvokeError(),
                 $"A process could not {what}: {Marshal.GetLastPInvokeErrorMessage()}"
             );
-
-    [LibraryImport("libc", EntryPoint = "syscall", SetLastError = true)]
-    private static partial long Syscall(long number, nint first, nint second, nint third, nint fourth);
-
-    [LibraryImport("libc", EntryPoint = "prctl", SetLastError = true)]
-    private static partial int Prctl(int option, nint first, nint second, nint third, nint fourth);
-
-    [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Open(string path, int flags);
-
-    [LibraryImport("libc", EntryPoint = "close")]
-    private static partial int Close(int file);
 }
