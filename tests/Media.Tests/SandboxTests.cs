@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using VideoPlatform.Media.Ffmpeg;
 
 namespace Media.Tests;
@@ -39,16 +40,16 @@ public sealed class SandboxTests : IDisposable
             ],
             await TryAsync(
                 source,
-                ("source", $"cat {source}"),
+                ("source", $"cat '{source}'"),
                 ("own folder", "echo mine > mine && cat mine"),
-                ("another's source", $"cat {others}"),
-                ("another's folder", $"ls {othersFolder}"),
-                ("list of folders", $"ls {_scratch}"),
-                ("write to another's folder", $"echo mine > {othersFolder}/mine"),
+                ("another's source", $"cat '{others}'"),
+                ("another's folder", $"ls '{othersFolder}'"),
+                ("list of folders", $"ls '{_scratch}'"),
+                ("write to another's folder", $"echo mine > '{othersFolder}'/mine"),
                 ("database", $"exec 3<>/dev/tcp/127.0.0.1/{port}"),
                 ("a service's process", $"kill -0 {service.Id}"),
                 ("its environment", $"cat /proc/{Environment.ProcessId}/environ"),
-                ("secrets", $"cat {Repository.PathOf("README.md")}")
+                ("secrets", $"cat '{typeof(SandboxTests).Assembly.Location}'")
             )
         );
         service.Kill();
@@ -94,8 +95,15 @@ public sealed class SandboxTests : IDisposable
         ProcessStartInfo start = new(
             "setpriv",
             [
-                .. "--reuid 54321 --regid 54321 --clear-groups dotnet exec".Split(' '),
-                Repository.ProgramOf("Media.Tests"),
+                .. "--reuid 54321 --regid 54321 --clear-groups".Split(' '),
+                await ReachableAsync(
+                    Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory()),
+                    "dotnet",
+                    "host",
+                    "shared"
+                ),
+                "exec",
+                await ReachableAsync(Repository.ProgramOf("Media.Tests"), "."),
                 "-noColor",
                 "-noLogo",
                 "-class",
@@ -105,12 +113,31 @@ public sealed class SandboxTests : IDisposable
         {
             RedirectStandardOutput = true,
             WorkingDirectory = home,
-            Environment = { ["HOME"] = home, ["TMPDIR"] = home },
+            Environment =
+            {
+                ["HOME"] = home,
+                ["TMPDIR"] = home,
+                ["VIDEOPLATFORM_ROOT"] = home,
+            },
         };
         using var tests = Process.Start(start)!;
         var output = await tests.StandardOutput.ReadToEndAsync(Ct);
         await tests.WaitForExitAsync(Ct);
         Assert.True(tests.ExitCode == 0 && output.Contains("Total: 3,", StringComparison.Ordinal), output);
+    }
+
+    /// <summary>Returns a program, or a copy with parts of its folder if other users cannot reach it, as in root's home.</summary>
+    private async Task<string> ReachableAsync(string program, params string[] parts)
+    {
+        if (SandboxFiles.IsReadable(program))
+        {
+            return program;
+        }
+        var name = Path.GetFileName(program);
+        var copy = Directory.CreateDirectory(Path.Combine(_scratch, name)).FullName;
+        await Tool.CheckedAsync("cp", ["-rL", .. parts.Select(part => Path.Combine(Path.GetDirectoryName(program)!, part)), copy]);
+        await Tool.CheckedAsync("chmod", "-R", "a+rX", copy);
+        return Path.Combine(copy, name);
     }
 
     private async Task<string> NewFileAsync(string name)
