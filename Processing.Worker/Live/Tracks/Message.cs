@@ -30,13 +30,13 @@ internal abstract record Message
     public static Message? Read(in FlvTag tag) =>
         (tag.Type, tag.Body.Length) switch
         {
-            (FlvTag.Metadata, _) => new Announcement(PromisesPicture(tag.Body)),
+            (FlvTag.Metadata, _) when tag.Body.AsSpan().IndexOf("onMetaData"u8) >= 0 => new Announcement(PromisesPicture(tag.Body)),
             (FlvTag.Sound, > 1) => ReadSound(tag.Body),
             (FlvTag.Picture, > Header) => ReadPicture(tag.Body),
             _ => null,
         };
 
-    /// <summary>The RTMP server names codec 0 if there is no video.</summary>
+    /// <summary>nginx's RTMP module names codec 0 if there is no video.</summary>
     private static bool PromisesPicture(ReadOnlySpan<byte> metadata)
     {
         var name = "videocodecid"u8;

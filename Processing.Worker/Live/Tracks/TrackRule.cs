@@ -192,8 +192,8 @@ internal sealed class TrackRule(ITrackOutput output)
             if (_firstPicture is null && at - _firstSound > (_isPromised ? PictureWithin : PictureUnpromisedWithin))
             {
                 throw new InputRefusedException(
-                    "The input has audio but no supported video. Add a video source if there is none, set the encoder to H.264 "
-                        + "(RTMP ingest does not support HEVC, AV1 or VP9), and restart it."
+                    "The input has audio but no supported video. Add a video source if there is none, set the encoder to H.264, "
+                        + "and restart it."
                 );
             }
 

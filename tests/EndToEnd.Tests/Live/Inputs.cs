@@ -6,8 +6,6 @@ namespace EndToEnd.Tests.Live;
 /// <summary>Tests inputs that are not allowed, and an input that never arrives.</summary>
 public sealed class Inputs(Platform platform)
 {
-    private const int PushRefused = 1;
-
     /// <summary>Longer than Streams:ConfirmationSeconds, which is 25 here.</summary>
     private static readonly TimeSpan _givenUpWithin = TimeSpan.FromSeconds(45);
 
@@ -107,8 +105,7 @@ public sealed class Inputs(Platform platform)
         ];
         foreach (var url in refused)
         {
-            await using var broadcaster = Broadcaster.Push(url);
-            Assert.Equal(PushRefused, (await broadcaster.EndedAsync()).ExitCode);
+            await AssertRefusedAsync(url);
         }
 
         // The key allows pushing, not playing.
@@ -137,7 +134,15 @@ public sealed class Inputs(Platform platform)
 
         // The stream has ended, so its key is no longer valid.
         await stream.StatusAsync("COMPLETE", _givenUpWithin);
-        await using var late = Broadcaster.Push(push);
-        Assert.Equal(PushRefused, (await late.EndedAsync()).ExitCode);
+        await AssertRefusedAsync(push);
+    }
+
+    private static async Task AssertRefusedAsync(string url)
+    {
+        await using var broadcaster = Broadcaster.Push(url);
+        var (exitCode, messages) = await broadcaster.EndedAsync();
+        Assert.NotEqual(0, exitCode); // the number depends on ffmpeg's version
+        var reason = url.Contains("/live/", StringComparison.Ordinal) ? "The push was refused." : "must end with /live.";
+        Assert.Contains(reason, messages, StringComparison.Ordinal);
     }
 }

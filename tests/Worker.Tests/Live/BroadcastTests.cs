@@ -54,6 +54,25 @@ public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task HEVC_in_enhanced_RTMP_is_shown_and_recorded()
+    {
+        var source = await LiveSources.HevcAsync(7);
+        var id = await ProvisionAsync();
+        await using var worker = WorkerProcess.Start(Store);
+        await EncodingAsync(id);
+
+        await Tool.CheckedAsync(
+            "ffmpeg",
+            ["-v", "error", "-f", "data", "-i", source, .. "-map 0 -c copy -f data".Split(' '), Ingest.UrlOf(id)]
+        );
+        await Store.ReadyAsync(id, Patience);
+        await Store.UntilStatusAsync(id, "COMPLETE", Patience);
+        Assert.InRange(await LiveFiles.DecodeAsync(await Store.JoinAsync(id, 1, "180p")), (7 * 25) - 2, (7 * 25) + 2);
+        Assert.InRange(await RecordedSecondsAsync(id), 6.5, 7.5);
+    }
+
+    [Fact]
     [Trait("Category", "Long")]
     public async Task A_broadcast_that_comes_back_goes_on_in_a_new_generation_and_the_recording_has_both()
     {

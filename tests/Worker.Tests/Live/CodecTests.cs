@@ -32,6 +32,7 @@ public sealed class CodecTests
     [InlineData(FlvTag.Picture, 0x52, "")] // a command
     [InlineData(FlvTag.Picture, 0x94, "hvc1")] // color metadata
     [InlineData(FlvTag.Sound, 0x94, "Opus")] // the order of the channels
+    [InlineData(FlvTag.Metadata, 0x02, "\0\u0004onFI")] // a timecode, which says nothing about the tracks
     public void A_tag_without_media_is_no_reason_to_refuse_an_input(byte type, byte first, string fourCc) =>
         Assert.Null(Read(type, first, fourCc));
 

@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+using System.Globalization;
 using Processing.Worker.Live.Tracks;
 using Testing.Media;
 
@@ -57,6 +59,26 @@ internal static class LiveSources
         }
 
         return await FlvFiles.WriteAsync("undecodable", tags);
+    }
+
+    /// <summary>Returns HEVC in the tags of enhanced RTMP. They are made from an MP4, because ffmpeg 5.1 cannot write them.</summary>
+    public static async Task<string> HevcAsync(int seconds)
+    {
+        const string Encode = "-c:v libx265 -preset ultrafast -x265-params keyint=25:bframes=0:log-level=none -tag:v hvc1";
+        var path = await Sources.ClipAsync("push-hevc", "mp4", Sources.Picture("25", seconds), "", Encode);
+        var mp4 = await File.ReadAllBytesAsync(path);
+        var box = mp4.AsSpan().LastIndexOf("hvcC"u8) - 4;
+        List<FlvTag> tags = [Tag(0, 0x90, box + 8, BinaryPrimitives.ReadInt32BigEndian(mp4.AsSpan(box)) - 8)];
+        foreach (var (i, packet) in (await Tool.ProbeAsync(path, "v", "packet=size,pos,flags")).Select(row => row.Split(',')).Index())
+        {
+            var (size, at) = (int.Parse(packet[0], CultureInfo.InvariantCulture), int.Parse(packet[1], CultureInfo.InvariantCulture));
+            tags.Add(Tag(i * 40, packet[2][0] == 'K' ? 0x93 : 0xA3, at, size));
+        }
+
+        return await FlvFiles.WriteAsync("hevc", tags);
+
+        FlvTag Tag(int milliseconds, int kind, int at, int size) =>
+            new(FlvTag.Picture, (uint)milliseconds, [(byte)kind, .. "hvc1"u8, .. mp4.AsSpan(at, size)]);
     }
 
     /// <summary>Returns noise at about 200 Mbit/s, which is more than is accepted.</summary>
