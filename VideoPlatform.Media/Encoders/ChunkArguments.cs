@@ -129,6 +129,8 @@ internal static class ChunkArguments
         .. FfmpegArguments.OnlyMedia,
         "-avoid_negative_ts",
         "disabled",
+        "-movie_timescale", // its default differs between versions
+        "1000",
         "-use_editlist",
         "0",
         "-f",

@@ -19,7 +19,7 @@ internal static class ColourFilters
     /// <summary>Linear Display P3 to BT.709.</summary>
     private const string FromP3 = "rr=1.2249:rg=-0.2249:gr=-0.0421:gg=1.0421:br=-0.0197:bg=-0.0786:bb=1.0983";
 
-    /// <summary>The source's light levels give the peak. They are then deleted, or newer versions would write them into the output.</summary>
+    /// <summary>The source's light levels give the peak. They are then deleted, or newer versions would pass them on.</summary>
     private const string ToneMap =
         $"format=gbrpf32le,lut1d={CurveName},setparams=color_trc=linear,colorchannelmixer={From2020},tonemap=hable:desat=0,"
         + "sidedata=delete:MASTERING_DISPLAY_METADATA,sidedata=delete:CONTENT_LIGHT_LEVEL,scale,format=gbrp16le";

@@ -1,6 +1,6 @@
 namespace VideoPlatform.Media.Ffmpeg;
 
-/// <summary>What the installed ffmpeg can do, by its own account. Arguments do not depend on it: they suit every version (ADR 37).</summary>
+/// <summary>What the installed ffmpeg can do, by its own account. Arguments do not depend on it: see ADR 37.</summary>
 /// <param name="Banner">Its version, its build options and the versions of its libraries.</param>
 public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncoders)
 {
@@ -52,7 +52,7 @@ public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncod
         {
             "srt" when !HasSrt => "The worker's ffmpeg was built without SRT. Use RTMP, or ask the operator for an ffmpeg with libsrt.",
             "rtmps" when !ChecksHostNames =>
-                "The worker's ffmpeg cannot verify the host in an RTMPS certificate. Ask the operator for ffmpeg 9, or for one with GnuTLS.",
+                "The worker's ffmpeg cannot verify the host in an RTMPS certificate. Ask the operator for ffmpeg 9 or one with GnuTLS.",
             _ => null,
         };
 

@@ -110,7 +110,10 @@ public sealed class FfmpegVersionTests
     /// <summary>Workers with different versions can share a video only as long as this holds.</summary>
     [Fact]
     public async Task The_initialization_segment_is_the_one_that_ffmpeg_5_1_writes() =>
-        Assert.Equal("HASH", (await Pipeline.OfAsync("29.97")).Catalogue.Video[0].Init.Sha256);
+        Assert.Equal(
+            "0de3709fa8776e457f2ac5876d7c602f155b837ed62e2981350461b7ec42970e",
+            (await Pipeline.OfAsync("29.97")).Catalogue.Video[0].Init.Sha256
+        );
 
     [Fact]
     public async Task Chunks_with_different_codec_parameters_are_not_joined()

@@ -58,7 +58,8 @@ public sealed class PartialSourceTests
     {
         var content = await File.ReadAllBytesAsync(await SourceAsync(), Ct);
         var edits = Box.Find(content, "moov/trak/edts/elst").Body;
-        BinaryPrimitives.WriteInt32BigEndian(MemoryMarshal.AsMemory(edits).Span[8..], 10_000); // milliseconds, of 50 s
+        var second = BinaryPrimitives.ReadInt32BigEndian(Box.Find(content, "moov/mvhd").Body.Span[12..]);
+        BinaryPrimitives.WriteInt32BigEndian(MemoryMarshal.AsMemory(edits).Span[8..], 10 * second); // of 50 s
         var index = await Mp4Index.FetchAsync(new(await Sources.WriteAsync(content, "mp4")), Ct);
         Assert.Equal([0, 2, 4, 6, 8], index!.SampleStarts().Select(start => (int)start).Distinct());
     }

@@ -80,14 +80,14 @@ public sealed class ProcessTests
         Assert.Contains("--reuid", command.Skip(setpriv));
     }
 
-    /// <returns>The directory, or <see langword="null"/> if the process has just ended.</returns>
+    /// <returns>The directory, or <see langword="null"/> if the process has just ended or belongs to another user.</returns>
     private static string? WorkingDirectoryOf(Process process)
     {
         try
         {
             return Directory.ResolveLinkTarget($"/proc/{process.Id}/cwd", returnFinalTarget: false)?.FullName;
         }
-        catch (DirectoryNotFoundException)
+        catch (Exception exception) when (exception is DirectoryNotFoundException or UnauthorizedAccessException)
         {
             return null;
         }

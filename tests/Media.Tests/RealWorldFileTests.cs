@@ -295,7 +295,7 @@ public sealed class RealWorldFileTests
 
     /// <summary>A title under a song, slides, a static screen. Players need a second picture to start, and load whole segments.</summary>
     [Theory]
-    [InlineData("eq(n,0)", 0)]
+    [InlineData("eq(n,0)", 0, Traits = ["Ffmpeg", "Sample"])]
     [InlineData("lt(t,1)+gte(t,25)", 0, Traits = ["Category", "Long"])]
     [InlineData("lt(t,1)+between(t,10,11)", 9, Traits = ["Category", "Long"])]
     public async Task A_picture_that_stands_for_long_comes_again_in_every_segment(string comes, int late)
@@ -404,6 +404,7 @@ public sealed class RealWorldFileTests
     }
 
     [Fact]
+    [Trait("Ffmpeg", "Sample")]
     public async Task Recordings_that_begin_to_count_anew_are_one_video()
     {
         List<byte> whole = [];
@@ -507,6 +508,7 @@ public sealed class RealWorldFileTests
 
     [Fact]
     [Trait("Category", "Thorough")]
+    [Trait("Ffmpeg", "Sample")]
     public async Task Sound_that_cannot_be_decoded_is_silence()
     {
         var source = await Sources.MakeAsync(

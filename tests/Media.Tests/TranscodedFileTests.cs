@@ -16,7 +16,8 @@ public sealed class TranscodedFileTests
     };
 
     [Theory]
-    [InlineData("libx264", "mp4", "29.97")]
+    [InlineData("libx264", "mp4", "29.97", Traits = ["Ffmpeg", "Sample"])]
+    [InlineData("libsvtav1", "webm", "short", Traits = ["Ffmpeg", "Sample"])]
     [InlineData("libx264", "mkv", "vfr", Traits = ["Category", "Long"])]
     [InlineData("libx264", "hls", "25", Traits = ["Category", "Long"])]
     [InlineData("libx264", "mp4", "5.1", Traits = ["Category", "Long"])]

@@ -6,6 +6,9 @@ namespace Testing.Media;
 /// <summary>Runs plain ffmpeg and ffprobe, so that checks do not depend on the engine's own runner.</summary>
 public static class Tool
 {
+    /// <summary>ffmpeg 9 prints this for an MP4 track with a title, even if it has written the file itself.</summary>
+    private const string TrackTitleNotice = "] UDTA parsing failed retrying raw";
+
     public static async Task<(string Output, string Messages)> RunAsync(string tool, params IEnumerable<string> arguments)
     {
         var start = new ProcessStartInfo(tool, arguments)
@@ -19,7 +22,8 @@ public static class Tool
         var output = process.StandardOutput.ReadToEndAsync(limit.Token);
         var messages = process.StandardError.ReadToEndAsync(limit.Token);
         await process.WaitForExitAsync(limit.Token);
-        return (await output, (await messages).Trim());
+        var lines = (await messages).Split('\n').Where(line => !line.EndsWith(TrackTitleNotice, StringComparison.Ordinal));
+        return (await output, string.Join('\n', lines).Trim());
     }
 
     public static async Task<string> CheckedAsync(string tool, params IEnumerable<string> arguments)

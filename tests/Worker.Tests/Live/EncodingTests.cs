@@ -6,6 +6,7 @@ using Processing.Worker.Pool;
 using Processing.Worker.Tasks;
 using Testing.Media;
 using VideoPlatform.Media.Boxes;
+using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Ffmpeg;
 
 namespace Worker.Tests.Live;
@@ -21,7 +22,8 @@ public sealed class EncodingTests
     /// <summary>Each row has the frames and seconds of a whole segment, and the seconds of the input.</summary>
     [Theory]
     [InlineData("29.97", 60, 2.002, 14)]
-    [InlineData("no-audio", 50, 2, 7)]
+    [InlineData("no-audio", 50, 2, 7, Traits = ["Ffmpeg", "Sample"])]
+    [InlineData("hdr", 48, 2, 3, Traits = ["Ffmpeg", "Sample"])]
     [InlineData("odd-live", 50, 2, 4)]
     [InlineData("tiny", 50, 2, 3)]
     [InlineData("25", 50, 2, 20, Traits = ["Category", "Thorough"])]
@@ -82,7 +84,12 @@ public sealed class EncodingTests
     [Trait("Category", "Thorough")]
     public async Task The_capacity_is_measured()
     {
-        WorkerOptions options = new() { Slots = 1, ScratchPath = Sources.NewFolder("capacity"), LivePreset = "ultrafast" };
+        WorkerOptions options = new()
+        {
+            Slots = 1,
+            ScratchPath = Sources.NewFolder("capacity"),
+            LivePreset = "ultrafast",
+        };
         using ScratchSpace scratch = new(options, new(), NullLogger<ScratchSpace>.Instance);
         PoolSlots slots = new(options);
         using LiveCapacity capacity = new(_ffmpeg, slots, scratch, options, TimeProvider.System, NullLogger<LiveCapacity>.Instance);
@@ -190,6 +197,7 @@ public sealed class EncodingTests
         var folder = FfmpegRunner.CreateWorkDir(Sources.NewFolder("live"));
         List<byte[]> bytes = [];
         var plan = LivePlan.Of(await new InputProbe(_ffmpeg, TimeProvider.System).ProbeAsync(queue, bytes, folder, Ct), null);
+        await ColourFilters.PrepareAsync(plan.Picture, folder, Ct);
         await using var process = await _ffmpeg.StartAsync(
             new()
             {

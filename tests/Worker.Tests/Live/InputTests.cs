@@ -13,6 +13,7 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
 {
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Ffmpeg", "Sample")]
     public async Task An_input_is_called_by_SRT_and_shown_from_its_first_frame_to_its_last()
     {
         await Tool.RequireSrtAsync();
@@ -129,6 +130,7 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
     }
 
     [Fact]
+    [Trait("Ffmpeg", "Sample")]
     public async Task A_certificate_is_verified_by_its_authority_and_its_name()
     {
         using var key = RSA.Create(2048);
