@@ -64,7 +64,7 @@ public static class LiveIngest
         string[] Take(string key)
         {
             var values = (configuration[key] ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-            configuration[key] = "";
+            configuration[key] = values.Length > 0 ? ";" : null; // an empty list; with "", the host falls back to the old value and warns
             return values;
         }
     }
