@@ -1,1 +1,1 @@
-await Live.Ingest.LiveIngest.Build(args).RunAsync();
+await Live.Ingest.IngestServer.Build(args).RunAsync();

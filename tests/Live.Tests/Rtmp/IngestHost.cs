@@ -42,7 +42,7 @@ internal sealed class IngestHost : IAsyncDisposable
     }
 
     public static WebApplication Build(params string[] settings) =>
-        LiveIngest.Build([
+        IngestServer.Build([
             "--urls=http://127.0.0.1:0",
             "--Ingest:Address=127.0.0.1",
             "--Logging:LogLevel:Default=Trace",

@@ -29,7 +29,7 @@ internal sealed class Ingest : IAsyncDisposable
     {
         Ingest ingest = new();
         await ingest._api.StartAsync();
-        ingest._server = LiveIngest.Build([
+        ingest._server = IngestServer.Build([
             $"--RTMP_PORT={ingest.Port}",
             $"--LIVE_API={new Uri(ingest._api.Urls.Single()).Authority}",
             "--Ingest:Address=127.0.0.1",

@@ -8,7 +8,7 @@ using VideoPlatform.ServiceDefaults;
 namespace Live.Ingest;
 
 /// <summary>Composes the RTMP server, for Program and for tests. Broadcasters push to rtmp://HOST:1935/live/STREAMID?key=KEY.</summary>
-public static class LiveIngest
+public static class IngestServer
 {
     /// <summary>What Kestrel reads ahead of a session. Its default is 1 MiB, also for clients without a key.</summary>
     private const int ReadAheadBytes = 64 << 10;
