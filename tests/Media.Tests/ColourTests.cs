@@ -31,7 +31,13 @@ public sealed class ColourTests
 
     private static async Task<Published> EncodeAsync(string size, string colour) =>
         await Pipeline.RunAsync(
-            await Sources.ClipAsync("colour", "mp4", $"color=s={size}:r=5:d=0.4,format=yuv420p,lutyuv={colour}", "", "-c:v libx264 -qp 0"),
+            await Sources.ClipAsync(
+                "colour",
+                "mp4",
+                $"color=s={size}:r=5:d=0.4,format=yuv420p",
+                "",
+                $"-vf lutyuv={colour} -c:v libx264 -qp 0"
+            ),
             Pipeline.Quick
         );
 

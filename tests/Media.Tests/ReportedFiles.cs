@@ -38,8 +38,8 @@ internal static class ReportedFiles
                     PartAsync(7, "-flags +ildct+ilme -x264-params bff=1", $"smptebars=s=320x240:r=50:d=7,{Fields}")
                 ),
                 "f-p3.mp4" => ClipAsync(
-                    "",
-                    $"{Video(2)},hue=s=0.5,setparams=range=tv:colorspace=bt709:color_primaries=smpte432:color_trc=bt709"
+                    "-vf hue=s=0.5,setparams=range=tv:colorspace=bt709:color_primaries=smpte432:color_trc=bt709",
+                    Video(2)
                 ),
                 "g-cenc.mp4" => ClipAsync($"-encryption_scheme cenc-aes-ctr -encryption_key {Key} -encryption_kid {Key}", Video(2)),
                 "g-outlier.mkv" => ClipAsync("-bsf:v setts=pts='if(eq(N,60),PTS+3600/TB,PTS)':dts=DTS", Video(5), Tone(5)),

@@ -71,9 +71,10 @@ public static class Sources
         ),
         ["hdr"] = (
             "mp4",
-            Picture("24", 3, ",setparams=color_primaries=bt2020:color_trc=smpte2084:colorspace=bt2020nc"),
+            Picture("24", 3),
             Sine(3),
-            $"-c:v libx265 -preset ultrafast -pix_fmt yuv420p10le -x265-params log-level=none {Tone}"
+            "-vf setparams=color_primaries=bt2020:color_trc=smpte2084:colorspace=bt2020nc "
+                + $"-c:v libx265 -preset ultrafast -pix_fmt yuv420p10le -x265-params log-level=none {Tone}"
         ),
         ["vp9"] = (
             "webm",
