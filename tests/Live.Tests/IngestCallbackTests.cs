@@ -1,5 +1,6 @@
 using Lifecycle.Store.Live;
 using Live.Api.Ingest;
+using Live.Tests.Rtmp;
 
 namespace Live.Tests;
 
@@ -32,6 +33,21 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
         Assert.False(publish.IsCompleted);
         Assert.Equal(204, await AskAsync("play", id, PlayKey(id)));
         Assert.Equal(204, await publish);
+    }
+
+    [Fact]
+    public async Task The_ingest_admits_a_broadcaster_and_a_worker_each_by_its_own_key()
+    {
+        var id = await AwaitedAsync();
+        var (push, pull) = ($"{id}?key={Keys.KeyOf(id)}", $"{id}?key={PlayKey(id)}");
+        await using var ingest = await IngestHost.StartAsync($"LiveApi={live.Host.Http.BaseAddress!.Authority}");
+        using var refusedPlayer = await ingest.RequestAsync("play", push, "NetStream.Play.Failed");
+        using var refusedPublisher = await ingest.RequestAsync("publish", pull, "NetStream.Publish.Denied");
+
+        using var worker = await ingest.PlayAsync(pull);
+        using var broadcaster = await ingest.PublishAsync(push);
+        await broadcaster.SendAsync(Messages.Video(0), Messages.Command("deleteStream"));
+        Messages.AssertSame([Messages.Video(0)], await worker.BroadcastAsync());
     }
 
     [Fact]
