@@ -16,7 +16,7 @@ public sealed class PortabilityTests
                 Repository
                     .Files(".cs", ".csproj", ".props", ".targets")
                     .Where(file => file.Split('/')[0] is not ("tests" or "bench" or "VideoPlatform.Portability")),
-                @"LibraryImport|DllImport|\(PosixSignal\)|""/proc/|SupportedOSPlatform"
+                @"LibraryImport|DllImport|\(PosixSignal\)|""/proc/|SupportedOSPlatform|CA1416"
             )
         );
 
