@@ -32,6 +32,12 @@ image_of() { sed -n "/^  $1:\$/,/^\$/ s/^    image: \([^\$].*\)/\1/p" compose.ya
 # The variable of .env with a service's number of replicas. Fails for a service that can have only one.
 replicas_variable() { grep -oFw "$(tr a-z- A-Z_ <<< "$1")_REPLICAS" <(grep -v '^#' compose.yaml); }
 
+# Tells new workers how many share the server's cores. A number that a calling script has exported stays.
+count_workers() {
+  WORKERS_PER_MACHINE=$(value WORKERS_PER_MACHINE "$(value PROCESSING_WORKER_REPLICAS 1)")
+  export WORKERS_PER_MACHINE
+}
+
 # A bridge borrows the lowest MAC address of its containers, unless it is given one. When that container is removed, the others send to an address that no
 # longer exists, and find no service by its name for 40 seconds. Later versions of netavark than Debian 12's set one: containers/netavark#833.
 pin_bridge() {

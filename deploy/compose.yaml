@@ -341,6 +341,7 @@ services:
       Streams__IngestPullUrl: "rtmp://ingest:1935/live"
       Streams__PlaySecret: "${STREAM_PLAY_SECRET}"
       Gateway__Networks: "${GATEWAY_NETWORKS}"
+      Worker__WorkersPerMachine: "${WORKERS_PER_MACHINE:-1}"
 
   streaming-api:
     <<: *service

@@ -92,6 +92,11 @@ internal sealed partial class ComposeFile(JsonNode manifest)
             AddList("ports", ports);
             AddList("volumes", VolumesOf(name, resource, volumes));
             AddEnvironment(resource);
+            if (name == "processing-worker")
+            {
+                Line("  Worker__WorkersPerMachine: \"${WORKERS_PER_MACHINE:-1}\""); // from deploy/compose
+            }
+
             _text.Append('\n');
         }
 
@@ -111,7 +116,7 @@ internal sealed partial class ComposeFile(JsonNode manifest)
             # Copied into .env by deploy/start, which generates what is empty. Secrets consist of letters and digits.
             HTTPS_PORT=443
             HTTP_PORT=80
-            # With one worker, no video is processed during a live stream.
+            # With one worker of one slot, no video is processed during a live stream.
             PROCESSING_WORKER_REPLICAS=2
 
             """
