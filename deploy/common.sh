@@ -75,8 +75,17 @@ is_ready() { # SERVICE CONTAINER
     migrations) [[ $(timeout 5 $ENGINE wait "$2") == 0 ]] ;;
     gateway) is_healthy ;;
     postgres | messaging | minio) $ENGINE exec "$2" true ;; # their clients retry
-    *) $ENGINE exec "$2" bash -c 'exec 3<> /dev/tcp/127.0.0.1/$HTTP_PORTS && printf "GET /ready HTTP/1.0\r\n\r\n" >&3 && grep -q "^HTTP/1.1 200" <&3' ;;
+    processing-worker) get "$2" /ready > /dev/null && [[ $(get "$2" /health) == *'"status":"ok"'* ]] ;; # a degraded one takes no work
+    *) get "$2" /ready > /dev/null ;;
   esac
+}
+
+# get CONTAINER PATH: prints the service's response, and fails unless it is a 200. The images have no curl.
+get() {
+  local response
+  response=$($ENGINE exec "$1" timeout 20 bash -c \
+    'exec 3<> /dev/tcp/127.0.0.1/$HTTP_PORTS && printf "GET %s HTTP/1.0\r\n\r\n" "$0" >&3 && cat <&3' "$2") &&
+    [[ $response == 'HTTP/1.1 200'* ]] && echo "$response"
 }
 
 # HTTPS_PORT can name an address, too: 192.0.2.1:443.
