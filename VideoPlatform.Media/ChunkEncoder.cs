@@ -52,7 +52,7 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
                     return result;
                 }
             }
-            catch (MediaUnusableException)
+            catch (MediaFailureException failure) when (failure.Failure.IsPermanent)
             {
                 // Try the next way.
             }
@@ -83,10 +83,24 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
 
         async Task<ChunkResult> TryAsync(double? seekSeconds, bool coversHoles)
         {
-            var arguments = ChunkArguments.Build(plan, chunk, path, seekSeconds, coversHoles);
-            return await RunAsync(plan, chunk, [arguments], path, scratchDir, progress, ct) with { HasHoles = coversHoles };
+            var asked = chunk;
+            while (true)
+            {
+                try
+                {
+                    var arguments = ChunkArguments.Build(plan, asked, path, seekSeconds, coversHoles);
+                    return await RunAsync(plan, asked, [arguments], path, scratchDir, progress, ct) with { HasHoles = coversHoles };
+                }
+                catch (MediaFailureException failure) when (FfmpegFailures.HasEmptyOutput(failure.Failure) && HasImages(asked))
+                {
+                    // The frame of the poster, or those of all tiles, could not be decoded.
+                    asked = asked.PosterTick is null ? asked with { TileTicks = [] } : asked with { PosterTick = null };
+                }
+            }
         }
     }
+
+    private static bool HasImages(ChunkPlan chunk) => chunk.PosterTick is not null || chunk.TileTicks.Count > 0;
 
     /// <summary>Returns the ways that suffice for undamaged media, each as the arguments of its processes.</summary>
     private static IEnumerable<IReadOnlyList<string>[]> QuickWays(MediaPlan plan, ChunkPlan chunk, string path)

@@ -48,6 +48,9 @@ internal static class FfmpegFailures
     public static bool HasFailed(int exitCode, string stderrTail) =>
         exitCode != 0 || stderrTail.Contains("Error writing trailer") || stderrTail.Contains("Error closing file");
 
+    /// <summary>Where 5.1 leaves an output without frames empty, later versions fail.</summary>
+    public static bool HasEmptyOutput(MediaFailure failure) => failure.IsPermanent && failure.StderrTail.Contains("received no packets");
+
     /// <summary>Checks for errors of an audio stream's decoder, in the words of ffmpeg 5.1 and in those of later versions.</summary>
     public static bool ReportsDamagedAudio(string stderrTail, int streamIndex) =>
         stderrTail.Contains($"decoding stream #0:{streamIndex}:") || stderrTail.Contains($"[aist#0:{streamIndex}/");
