@@ -26,6 +26,14 @@ internal sealed class AppHostProcess : IAsyncDisposable
 
     public string EndpointsFile => Path.Combine(_folder.FullName, "endpoints.json");
 
+    /// <summary>The dashboard has fixed ports, unless the environment sets others.</summary>
+    public static IEnumerable<(string Name, string Value)> FreeDashboardPorts() =>
+        [
+            ("ASPNETCORE_URLS", $"http://127.0.0.1:{FreePorts.Tcp()}"),
+            ("ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL", $"http://127.0.0.1:{FreePorts.Tcp()}"),
+            ("ASPIRE_RESOURCE_SERVICE_ENDPOINT_URL", $"http://127.0.0.1:{FreePorts.Tcp()}"),
+        ];
+
     /// <returns>The address of each resource, once everything is healthy.</returns>
     public async Task<IReadOnlyDictionary<string, string>> HealthyAsync()
     {

@@ -11,7 +11,7 @@ internal sealed class PlatformAccount : IDisposable
 {
     private readonly string _apiKey;
 
-    private PlatformAccount(Uri gateway, string apiKey)
+    public PlatformAccount(Uri gateway, string apiKey)
     {
         _apiKey = apiKey;
         Http = LocalClient.Create(gateway);

@@ -1,56 +1,75 @@
+using AppHost.Tests.Releases;
+
 namespace AppHost.Tests.Deployments;
 
-/// <summary>An earlier version of the platform, built from the repository's history in a temporary folder.</summary>
+/// <summary>
+/// An earlier version of the platform, built from the repository's history. The build is kept for the next run in the temporary folder,
+/// because the servers of old versions run under accounts that cannot enter a private home.
+/// </summary>
 internal sealed class PreviousVersion : IDisposable
 {
+    /// <summary>The ending under which a test keeps an executable that it replaces. The next test gets it back.</summary>
+    public const string KeptEnding = ".previous";
+
     /// <summary>The environment variable with the commit or tag to upgrade from. The default is the last tag.</summary>
     private const string Variable = "UPGRADE_FROM";
 
     /// <summary>Used until there is a tag: the last commit before the migrations of version 1.0.</summary>
     private const string BeforeFirstTag = "64c0c97324b729eae3efcad83dd6f938700e844c";
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("previous-version-");
+    private const string Backup = "VideoPlatform.Backup";
 
-    private PreviousVersion(string commit)
-    {
-        Commit = commit;
-        File.SetUnixFileMode(_folder.FullName, (UnixFileMode)0b111_101_101); // the servers run under their own accounts
-    }
+    private readonly string _folder;
+    private readonly FileStream _lock;
 
-    public string Commit { get; }
+    private PreviousVersion(string folder) =>
+        (_folder, _lock) = (folder, new($"{folder}.lock", FileMode.Create, FileAccess.Write, FileShare.None));
+
+    /// <summary>PATH without conda's environments: old versions need the distribution's servers, and its ffmpeg 5.1.</summary>
+    public static (string Name, string Value) SystemPath =>
+        (
+            "PATH",
+            string.Join(':', Environment.GetEnvironmentVariable("PATH")!.Split(':').Where(bin => !Directory.Exists($"{bin}/../conda-meta")))
+        );
+
+    /// <summary>Whether the version has its own orchestrator instead of Aspire's, as 3dc216e does.</summary>
+    public bool HasLocalEngine => Directory.Exists(Path.Combine(_folder, "LocalHosting"));
 
     /// <summary>Path of the AppHost's assembly.</summary>
-    public string AppHost => $"{ProgramOf("VideoPlatform.AppHost")}.dll";
+    public string AppHost =>
+        HasLocalEngine
+            ? $"{_folder}/artifacts/bin/VideoPlatform.AppHost.local/release/VideoPlatform.AppHost.dll"
+            : $"{ProgramOf("VideoPlatform.AppHost")}.dll";
+
+    /// <summary>Path of the backup tool's assembly, or <see langword="null"/> if the version has none.</summary>
+    public string? BackupTool => HasLocalEngine ? null : $"{ProgramOf(Backup)}.dll";
 
     /// <summary>Path of a project's executable, which the AppHost starts.</summary>
-    public string ProgramOf(string project) => Path.Combine(_folder.FullName, "artifacts", "bin", project, "release", project);
+    public string ProgramOf(string project) => Path.Combine(_folder, "artifacts", "bin", project, "release", project);
 
-    /// <summary>Checks the version out and builds it, which takes a few minutes.</summary>
+    /// <summary>Builds the version to upgrade from.</summary>
     public static async Task<PreviousVersion> BuildAsync()
     {
         var tags = await RunAsync(Repository.Root, "git", "tag", "--merged", "HEAD^", "--sort=-v:refname", "--list", "v*");
-        PreviousVersion version = new(
+        return await BuildAsync(
             Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } given ? given
             : tags.Split('\n')[0] is { Length: > 0 } tag ? tag
             : BeforeFirstTag
         );
+    }
+
+    /// <summary>Checks a commit or tag out and builds it, which takes a few minutes the first time.</summary>
+    public static async Task<PreviousVersion> BuildAsync(string name)
+    {
+        var commit = (await RunAsync(Repository.Root, "git", "rev-parse", "--verify", $"{name}^{{commit}}")).Trim();
+        var cache = Directory.CreateDirectory(Path.Combine(Path.GetTempPath(), $"videoplatform-versions-{Environment.UserName}")).FullName;
+        var owner = (await RunAsync(cache, "stat", "--format=%U", cache)).Trim();
+        Assert.True(owner == Environment.UserName, $"{cache} belongs to {owner}, so its programs are not run.");
+        File.SetUnixFileMode(cache, (UnixFileMode)0b111_101_101);
+        PreviousVersion version = new(Path.Combine(cache, commit));
         try
         {
-            var folder = version._folder.FullName;
-            await RunAsync(folder, "git", "clone", "--quiet", "--shared", "--no-checkout", Repository.Root, folder);
-            await RunAsync(folder, "git", "checkout", "--quiet", version.Commit);
-            // Compiling ahead of time only saves time at later starts.
-            await RunAsync(
-                folder,
-                "dotnet",
-                "build",
-                "VideoPlatform.AppHost",
-                "-c",
-                "Release",
-                "-p:Precompiles=false",
-                "-p:RunAnalyzers=false",
-                "-nodeReuse:false"
-            );
+            await version.PrepareAsync(commit);
             return version;
         }
         catch
@@ -60,7 +79,49 @@ internal sealed class PreviousVersion : IDisposable
         }
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public async Task<Checkout> CheckoutAsync() =>
+        new(
+            (await RunAsync(_folder, "git", "ls-files", "-z")).Split('\0', StringSplitOptions.RemoveEmptyEntries),
+            file => File.ReadAllText(Path.Combine(_folder, file)),
+            project => $"{ProgramOf(project)}.dll"
+        );
+
+    public void Dispose() => _lock.Dispose();
+
+    private async Task PrepareAsync(string commit)
+    {
+        var mark = $"{_folder}.built";
+        if (!File.Exists(mark) || !File.Exists(AppHost))
+        {
+            await RunAsync(Repository.Root, "rm", "-rf", mark, _folder);
+            await RunAsync(Repository.Root, "git", "clone", "--quiet", "--no-checkout", Repository.Root, _folder);
+            await RunAsync(_folder, "git", "checkout", "--quiet", commit);
+            // Compiling ahead of time only saves time at later starts.
+            string[] options =
+            [
+                "-c",
+                "Release",
+                "-p:Precompiles=false",
+                "-p:RunAnalyzers=false",
+                "-p:AppHostEngine=local",
+                "-nodeReuse:false",
+            ];
+            foreach (var project in (await CheckoutAsync()).ProductFiles(".csproj"))
+            {
+                if (Path.GetFileNameWithoutExtension(project) is "VideoPlatform.AppHost" or Backup)
+                {
+                    await RunAsync(_folder, ["dotnet", "build", project, .. options]);
+                }
+            }
+
+            await File.WriteAllTextAsync(mark, "", Ct);
+        }
+
+        foreach (var kept in Directory.GetFiles($"{_folder}/artifacts/bin", $"*{KeptEnding}", SearchOption.AllDirectories))
+        {
+            File.Move(kept, kept[..^KeptEnding.Length], overwrite: true);
+        }
+    }
 
     /// <summary>Without the folder for artifacts that ./test has set.</summary>
     private static Task<string> RunAsync(string folder, params IEnumerable<string> command) =>

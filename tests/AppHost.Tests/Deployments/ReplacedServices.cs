@@ -23,7 +23,7 @@ internal sealed class ReplacedServices(PreviousVersion previous, string state, I
 
     public void Dispose() => _http.Dispose();
 
-    private string KeptProgramOf(string project) => $"{previous.ProgramOf(project)}.previous";
+    private string KeptProgramOf(string project) => previous.ProgramOf(project) + PreviousVersion.KeptEnding;
 
     private async Task ReplaceAsync(string project, string resource, string program)
     {

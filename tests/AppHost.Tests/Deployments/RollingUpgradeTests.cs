@@ -149,12 +149,10 @@ public sealed class RollingUpgradeTests : IDisposable
 
     private string SecretOf(string name) => File.ReadAllText(Path.Combine(_state.FullName, "secrets", name));
 
-    /// <summary>The dashboard has fixed ports, unless the environment sets others.</summary>
     private static IEnumerable<(string Name, string Value)> Settings() =>
         [
-            ("ASPNETCORE_URLS", $"http://127.0.0.1:{FreePorts.Tcp()}"),
-            ("ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL", $"http://127.0.0.1:{FreePorts.Tcp()}"),
-            ("ASPIRE_RESOURCE_SERVICE_ENDPOINT_URL", $"http://127.0.0.1:{FreePorts.Tcp()}"),
+            .. AppHostProcess.FreeDashboardPorts(),
+            PreviousVersion.SystemPath,
             ("GATEWAY_CACHE", "off"), // every segment comes from a replica
             ("Gateway__RequestsPerSecond", "100000"),
             ("Worker__LivePixelsPerSecond", "20000000"), // set, because measuring it would take a slot's time

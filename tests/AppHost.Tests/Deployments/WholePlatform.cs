@@ -9,6 +9,7 @@ internal sealed class WholePlatform : IAsyncDisposable
 {
     private static readonly (string Name, string Value)[] _settings =
     [
+        ("Worker__Slots", "1"), // so that uploads queue up on every machine
         ("Leases__Seconds", "5"),
         ("Streams__ResumeWithinSeconds", "5"),
         ("Worker__LivePixelsPerSecond", "20000000"), // set, because measuring it would take a slot's time

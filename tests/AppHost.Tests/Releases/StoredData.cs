@@ -1,0 +1,137 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Security.Cryptography;
+using System.Text;
+using AppHost.Tests.Deployments;
+using Testing.Media;
+
+namespace AppHost.Tests.Releases;
+
+/// <summary>What a user has stored in a release and was issued by it, and the bytes that it played.</summary>
+internal sealed class StoredData
+{
+    private static readonly object _login = new { email = "owner@example.com", password = "correct horse battery staple" };
+
+    private readonly List<(string Name, string Value)> _credentials = [];
+    private readonly List<string> _manifests = [];
+    private List<string> _played = [];
+    private string _apiKey = "";
+    private Guid _video;
+    private Guid _chunked;
+    private Guid? _private;
+
+    /// <param name="hasPrivateVideos">Whether the release has them, and playback tokens.</param>
+    public static async Task<StoredData> WriteAsync(IReadOnlyDictionary<string, string> endpoints, bool hasPrivateVideos)
+    {
+        using var http = LocalClient.Create(new(endpoints["gateway"]));
+        StoredData data = new() { _apiKey = $"{(await http.PostForJsonAsync("/api/v1/auth/register", _login)).GetProperty("api_key")}" };
+        using PlatformAccount owner = new(http.BaseAddress!, data._apiKey);
+        data._credentials.AddRange(
+            ("X-API-Key", data._apiKey),
+            ("X-API-Key", $"{(await owner.PostAsync("/api/v1/api-keys", new { name = "second" })).GetProperty("key")}"),
+            ("Authorization", $"Bearer {(await http.PostForJsonAsync("/api/v1/auth/login", _login)).GetProperty("token")}")
+        );
+        data._video = await UploadAsync(owner);
+        data._manifests.Add($"/stream/{data._video}/manifest");
+        data._chunked = await owner.UploadChunksAsync(await Smoke.ClipAsync());
+        if (hasPrivateVideos)
+        {
+            data._private = await UploadAsync(owner);
+            using var hidden = await owner.Http.PatchAsJsonAsync($"/api/v1/videos/{data._private}", new { visibility = "private" }, Ct);
+            hidden.EnsureSuccessStatusCode();
+            var issued = await owner.PostAsync($"/api/v1/videos/{data._private}/playback-tokens", new { expires_in = 7200 });
+            data._manifests.Add($"/stream/{data._private}/manifest?token={issued.GetProperty("token")}");
+        }
+
+        data._played = await data.PlayAsync(http, endpoints);
+        return data;
+    }
+
+    /// <summary>Checks that a platform accepts every credential, plays the same bytes, and processes new uploads of both kinds.</summary>
+    public async Task CheckAsync(IReadOnlyDictionary<string, string> endpoints)
+    {
+        using var http = LocalClient.Create(new(endpoints["gateway"]));
+        foreach (var credential in _credentials)
+        {
+            Assert.Equal(HttpStatusCode.OK, await StatusAsync(http, $"/api/v1/videos/{_video}", credential));
+        }
+
+        await http.PostForJsonAsync("/api/v1/auth/login", _login);
+        Assert.Equal(_played, await PlayAsync(http, endpoints));
+        if (_private is not null)
+        {
+            Assert.InRange((int)await StatusAsync(http, $"/stream/{_private}/manifest"), 401, 404);
+        }
+
+        using PlatformAccount owner = new(http.BaseAddress!, _apiKey);
+        Assert.NotEmpty((await owner.PlayAsync(await UploadAsync(owner), Smoke.Within)).Video);
+        Assert.NotEmpty(
+            await Smoke.PlayChunksAsync(new(endpoints["smart-client"]), await owner.UploadChunksAsync(await Smoke.ClipAsync()))
+        );
+    }
+
+    private static async Task<Guid> UploadAsync(PlatformAccount owner)
+    {
+        var video = await owner.UploadAsync(new ByteArrayContent(await Smoke.ClipAsync()));
+        Assert.Equal(
+            "READY",
+            await Poll.UntilAsync(() => owner.StateAsync(video), state => state is "READY" or "FAILED", Smoke.Within, "its end")
+        );
+        return video;
+    }
+
+    /// <summary>Repeats a request that gets 503: after a restore, the services have to connect again.</summary>
+    private static Task<HttpStatusCode> StatusAsync(HttpClient http, string path, params (string Name, string Value)[] headers) =>
+        Poll.UntilAsync(
+            async () =>
+            {
+                using var response = await http.SendAsync(HttpMethod.Get, path, headers);
+                return response.StatusCode;
+            },
+            status => status != HttpStatusCode.ServiceUnavailable,
+            Smoke.Within,
+            path
+        );
+
+    /// <returns>The hash of each segment, of the frames that ffmpeg decodes from the playlists, and of the chunk store's video.</returns>
+    private async Task<List<string>> PlayAsync(HttpClient http, IReadOnlyDictionary<string, string> endpoints)
+    {
+        SortedSet<string> hashes = new(StringComparer.Ordinal);
+        foreach (var manifest in _manifests)
+        {
+            await Poll.UntilAsync(() => StatusAsync(http, manifest), status => status == HttpStatusCode.OK, Smoke.Within, manifest);
+            var video = await HlsVideo.OpenAsync(new(http.BaseAddress!, manifest));
+            Assert.NotEmpty(video.Video);
+            await ReadAsync(video.Manifest);
+            hashes.Add(
+                await Scripts.RunAsync(
+                    ".",
+                    "ffmpeg",
+                    ["-nostdin", "-v", "error", "-xerror", .. video.Input, "-f", "hash", "-"],
+                    Smoke.Within
+                )
+            );
+        }
+
+        await ReadAsync(new(http.BaseAddress!, $"/stream/{_video}/poster"));
+        Assert.Equal(HttpStatusCode.OK, await StatusAsync(http, $"/manifest/{_chunked}"));
+        await ReadAsync(new(new(endpoints["smart-client"]), $"/api/stream/{_chunked}"));
+        return [.. hashes];
+
+        async Task ReadAsync(Uri address)
+        {
+            var content = await http.GetByteArrayAsync(address, Ct);
+            Assert.NotEmpty(content);
+            if (!content.AsSpan().StartsWith("#EXTM3U"u8))
+            {
+                hashes.Add($"{address.AbsolutePath} {Convert.ToHexString(SHA256.HashData(content))}");
+                return;
+            }
+
+            foreach (var listed in Surface.Find("URI=\"(?<it>[^\"]+)|^(?<it>[^#\n].*)", Encoding.UTF8.GetString(content)))
+            {
+                await ReadAsync(new(address, listed));
+            }
+        }
+    }
+}
