@@ -1,5 +1,7 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Json;
+using VideoPlatform.Portability;
 
 namespace VideoPlatform.AppHost.State;
 
@@ -7,6 +9,7 @@ namespace VideoPlatform.AppHost.State;
 /// Migrates a state folder of release 3dc216e. It has all secrets in <c>secrets.json</c>, and the port of Ceph's monitor in
 /// <c>mon.done</c>. The servers' own data needs no change. Every step can be repeated, so the next start finishes a killed migration.
 /// </summary>
+[SuppressMessage("Design", "MA0054", Justification = "A refusal with an inner exception would be shown with a stack trace.")]
 internal static class FormatOneState
 {
     private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
@@ -52,7 +55,7 @@ internal static class FormatOneState
     private static void CopySecrets(string source, string folder, bool replace)
     {
         var secrets = JsonSerializer.Deserialize<Dictionary<string, string>>(File.ReadAllText(source)) ?? [];
-        SetMode(Directory.CreateDirectory(folder).FullName, Private | UnixFileMode.UserExecute);
+        FileRights.SetMode(Directory.CreateDirectory(folder).FullName, Private | UnixFileMode.UserExecute);
         foreach (var (setting, secret) in secrets)
         {
             var file = Path.Combine(folder, setting.Split(':')[^1]); // Parameters:NAME
@@ -99,19 +102,12 @@ internal static class FormatOneState
         var written = $"{file}.new";
         using (var stream = File.Create(written))
         {
-            SetMode(written, mode);
+            FileRights.SetMode(written, mode);
             stream.Write(Encoding.UTF8.GetBytes(text));
             stream.Flush(flushToDisk: true);
         }
 
         File.Move(written, file, overwrite: true);
-    }
-
-    private static void SetMode(string path, UnixFileMode mode)
-    {
-        if (!OperatingSystem.IsWindows())
-        {
-            File.SetUnixFileMode(path, mode);
-        }
+        Disks.FlushFolder(Path.GetDirectoryName(file)!); // a power failure must not change the order of the steps
     }
 }

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
+using VideoPlatform.Portability;
 
 namespace VideoPlatform.Backup.Backups;
 
@@ -23,7 +24,7 @@ internal static partial class PostgresInstallations
     /// <exception cref="CommandException">No folder has the program.</exception>
     public static async Task<string> FindAsync(string program, int serverVersion, IEnumerable<string> folders, CancellationToken ct)
     {
-        var name = OperatingSystem.IsWindows() ? $"{program}.exe" : program;
+        var name = Executables.FileNameOf(program);
         (string? File, int Version) newest = (null, 0);
         foreach (var file in folders.Select(folder => Path.Combine(folder, name)).Where(File.Exists))
         {
