@@ -48,7 +48,7 @@ internal static class CommandSurface
             if (text.StartsWith("#!", StringComparison.Ordinal))
             {
                 var words = Find(@"^ +((?<it>[a-z-]+)( \| )?)+\)", Find(@"^case \$\{?1(?<it>[\s\S]*?)^esac", code));
-                var flags = Find($"""[=!]= [*" ]*{Flag}|^ +({Flag}( \| )?)+\)""", code);
+                var flags = Find($"""([=!]= [*" ]*|\bhas ){Flag}|^ +({Flag}( \| )?)+\)""", code);
                 found.AddRange([new("scripts", file), .. words.Concat(flags).Select(flag => new Promise($"command {file}", flag))]);
             }
         }

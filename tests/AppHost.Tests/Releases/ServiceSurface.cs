@@ -5,6 +5,7 @@ using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.StaticAssets;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -24,13 +25,15 @@ internal sealed class ServiceSurface : IStartupFilter
     private static readonly Assembly _program = Assembly.GetEntryAssembly()!;
     private static readonly string _service = _program.GetName().Name!;
 
-    /// <summary>Also removes all background work, and the validation of settings, which are not given.</summary>
+    /// <summary>Also removes background work, listeners, and the validation of settings, which are not given.</summary>
     public static void AddTo(IServiceCollection services)
     {
         foreach (var each in services.ToList())
         {
             var isWork = each.ServiceType == typeof(IHostedService) && each.ImplementationType?.Name != "GenericWebHostService";
-            if (isWork || each.ServiceType == typeof(IStartupValidator) || each.ServiceType.Name == typeof(IValidateOptions<>).Name)
+            var isListener = each.ServiceType == typeof(IConfigureOptions<KestrelServerOptions>) && each.ImplementationType is null;
+            var isValidation = each.ServiceType == typeof(IStartupValidator) || each.ServiceType.Name == typeof(IValidateOptions<>).Name;
+            if (isWork || isListener || isValidation)
             {
                 services.Remove(each);
             }

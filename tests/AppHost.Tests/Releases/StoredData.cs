@@ -12,7 +12,7 @@ internal sealed class StoredData
 {
     private static readonly object _login = new { email = "owner@example.com", password = "correct horse battery staple" };
 
-    private readonly List<(string Name, string Value)> _credentials = [];
+    private readonly List<((string Name, string Value) Header, HttpStatusCode Status)> _credentials = [];
     private readonly List<string> _manifests = [];
     private List<string> _played = [];
     private string _apiKey = "";
@@ -20,21 +20,20 @@ internal sealed class StoredData
     private Guid _chunked;
     private Guid? _private;
 
-    /// <param name="hasPrivateVideos">Whether the release has them, and playback tokens.</param>
-    public static async Task<StoredData> WriteAsync(IReadOnlyDictionary<string, string> endpoints, bool hasPrivateVideos)
+    /// <param name="isFirstRelease">3dc216e has no private videos. Its login tokens cannot be revoked, so an upgrade ends them.</param>
+    public static async Task<StoredData> WriteAsync(IReadOnlyDictionary<string, string> endpoints, bool isFirstRelease)
     {
         using var http = LocalClient.Create(new(endpoints["gateway"]));
         StoredData data = new() { _apiKey = $"{(await http.PostForJsonAsync("/api/v1/auth/register", _login)).GetProperty("api_key")}" };
         using PlatformAccount owner = new(http.BaseAddress!, data._apiKey);
-        data._credentials.AddRange(
-            ("X-API-Key", data._apiKey),
-            ("X-API-Key", $"{(await owner.PostAsync("/api/v1/api-keys", new { name = "second" })).GetProperty("key")}"),
-            ("Authorization", $"Bearer {(await http.PostForJsonAsync("/api/v1/auth/login", _login)).GetProperty("token")}")
-        );
+        var second = await owner.PostAsync("/api/v1/api-keys", new { name = "second" });
+        data._credentials.Add((("X-API-Key", data._apiKey), HttpStatusCode.OK));
+        data._credentials.Add((("X-API-Key", $"{second.GetProperty("key")}"), HttpStatusCode.OK));
+        data._credentials.Add((await LogInAsync(http), isFirstRelease ? HttpStatusCode.Unauthorized : HttpStatusCode.OK));
         data._video = await UploadAsync(owner);
         data._manifests.Add($"/stream/{data._video}/manifest");
         data._chunked = await owner.UploadChunksAsync(await Smoke.ClipAsync());
-        if (hasPrivateVideos)
+        if (!isFirstRelease)
         {
             data._private = await UploadAsync(owner);
             using var hidden = await owner.Http.PatchAsJsonAsync($"/api/v1/videos/{data._private}", new { visibility = "private" }, Ct);
@@ -47,16 +46,16 @@ internal sealed class StoredData
         return data;
     }
 
-    /// <summary>Checks that a platform accepts every credential, plays the same bytes, and processes new uploads of both kinds.</summary>
+    /// <summary>Checks that a platform accepts the credentials, plays the same bytes, and processes new uploads of both kinds.</summary>
     public async Task CheckAsync(IReadOnlyDictionary<string, string> endpoints)
     {
         using var http = LocalClient.Create(new(endpoints["gateway"]));
-        foreach (var credential in _credentials)
+        foreach (var (header, status) in _credentials)
         {
-            Assert.Equal(HttpStatusCode.OK, await StatusAsync(http, $"/api/v1/videos/{_video}", credential));
+            Assert.Equal((header, status), (header, await StatusAsync(http, $"/api/v1/videos/{_video}", header)));
         }
 
-        await http.PostForJsonAsync("/api/v1/auth/login", _login);
+        Assert.Equal(HttpStatusCode.OK, await StatusAsync(http, $"/api/v1/videos/{_video}", await LogInAsync(http)));
         Assert.Equal(_played, await PlayAsync(http, endpoints));
         if (_private is not null)
         {
@@ -69,6 +68,9 @@ internal sealed class StoredData
             await Smoke.PlayChunksAsync(new(endpoints["smart-client"]), await owner.UploadChunksAsync(await Smoke.ClipAsync()))
         );
     }
+
+    private static async Task<(string Name, string Value)> LogInAsync(HttpClient http) =>
+        ("Authorization", $"Bearer {(await http.PostForJsonAsync("/api/v1/auth/login", _login)).GetProperty("token")}");
 
     private static async Task<Guid> UploadAsync(PlatformAccount owner)
     {

@@ -85,7 +85,7 @@ public sealed class StoredDataTests : IDisposable
             : Start(release.AppHost, OldState, [], PreviousVersion.SystemPath);
         var endpoints = await platform.HealthyAsync();
         ReleaseRecords.Check(commit, ReleaseRecords.EndpointsFile, ShapesOf(platform));
-        var data = await StoredData.WriteAsync(endpoints, hasPrivateVideos: !release.HasLocalEngine);
+        var data = await StoredData.WriteAsync(endpoints, isFirstRelease: release.HasLocalEngine);
         if (release.BackupTool is { } tool)
         {
             await RunAsync(tool, platform, OldState, "backup", Backups);
