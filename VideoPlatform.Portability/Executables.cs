@@ -11,11 +11,14 @@ public static class Executables
 
     /// <param name="program">A name on the PATH, or a path.</param>
     /// <returns>The full path, or <see langword="null"/> if there is no such program.</returns>
-    public static string? Find(string program) =>
+    public static string? Find(string program) => FindAll(program).FirstOrDefault();
+
+    /// <summary>Returns every program of this name, in the order of the PATH.</summary>
+    public static IEnumerable<string> FindAll(string program) =>
         (Path.GetFileName(program) == program ? Environment.GetEnvironmentVariable("PATH") ?? "" : "")
             .Split(Path.PathSeparator)
             .Select(folder => Path.GetFullPath(Path.Combine(folder, FileNameOf(program))))
-            .FirstOrDefault(path =>
+            .Where(path =>
                 File.Exists(RealPath(path)) && (!HostSystem.IsUnix || File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserExecute))
             );
 

@@ -9,7 +9,6 @@ namespace Processing.Worker.Live;
 internal sealed partial class BroadcastRunner(
     LiveSessionQueue queue,
     ConnectionRunner connections,
-    FfmpegCheck ffmpeg,
     PlayKeys keys,
     ScratchSpace scratch,
     LiveMetrics metrics,
@@ -81,9 +80,7 @@ internal sealed partial class BroadcastRunner(
                 continue;
             }
 
-            var (end, detail) = ffmpeg.Build?.RefusalOf(ring.Current) is { } refusal
-                ? (GenerationEnd.InputRefused, refusal)
-                : await connections.RunAsync(broadcast, ring.Current, ring.Patience, folder, stop.Token, over);
+            var (end, detail) = await connections.RunAsync(broadcast, ring.Current, ring.Patience, folder, stop.Token, over);
             broadcast.Flushed();
             if (end is GenerationEnd.Fruitless && broadcast.IsUndecodable)
             {

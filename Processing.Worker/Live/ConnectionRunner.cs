@@ -1,4 +1,5 @@
 using Lifecycle.Store.Live;
+using Processing.Worker.Pool;
 using Processing.Worker.Tasks;
 
 namespace Processing.Worker.Live;
@@ -9,6 +10,7 @@ namespace Processing.Worker.Live;
 /// </summary>
 internal sealed partial class ConnectionRunner(
     FfmpegRunner ffmpeg,
+    FfmpegCheck check,
     LiveEncoder encoder,
     ObjectStore objects,
     LiveSegments segments,
@@ -36,9 +38,16 @@ internal sealed partial class ConnectionRunner(
         CancellationToken held
     )
     {
+        var build = await check.Build!.ChoosePullerAsync(ffmpeg, url, folder, held); // nothing is claimed before a build has passed
+        if (build.RefusalOf(url) is { } refusal)
+        {
+            return (GenerationEnd.InputRefused, refusal);
+        }
+
         await using var puller = await ffmpeg.StartAsync(
             new FfmpegPipeCommand
             {
+                Tool = build.Tool,
                 Arguments = LiveArguments.Puller(url, options.LiveCaFile),
                 WorkDir = folder,
                 SourcePath = options.LiveCaFile is { Length: > 0 } authorities ? authorities : null,

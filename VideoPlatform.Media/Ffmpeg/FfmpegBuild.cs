@@ -9,6 +9,9 @@ public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncod
 
     private static readonly TimeSpan _within = TimeSpan.FromSeconds(30);
 
+    /// <inheritdoc cref="FfmpegPipeCommand.Tool"/>
+    public string Tool { get; init; } = "ffmpeg";
+
     public string Version => WordAfter("version") ?? "of an unknown version";
 
     public bool HasSrt => Words.Contains("--enable-libsrt");
@@ -21,12 +24,41 @@ public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncod
     private string[] Words => Banner.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
 
     /// <exception cref="MediaFailureException">ffmpeg does not run.</exception>
-    public static async Task<FfmpegBuild> ReadAsync(FfmpegRunner ffmpeg, string workDir, CancellationToken ct)
+    public static Task<FfmpegBuild> ReadAsync(FfmpegRunner ffmpeg, string workDir, CancellationToken ct) =>
+        ReadAsync(ffmpeg, "ffmpeg", workDir, ct);
+
+    /// <summary>
+    /// Chooses the build that fetches a live input: the first on the PATH that can, otherwise this one. conda-forge's has no SRT, and the
+    /// distribution's often follows it.
+    /// </summary>
+    public async Task<FfmpegBuild> ChoosePullerAsync(FfmpegRunner ffmpeg, string url, string workDir, CancellationToken ct)
+    {
+        foreach (var tool in RefusalOf(url) is null ? [] : ffmpeg.OtherBuilds)
+        {
+            try
+            {
+                var other = await ReadAsync(ffmpeg, tool, workDir, ct);
+                if (other.RefusalOf(url) is null)
+                {
+                    return other;
+                }
+            }
+            catch (MediaFailureException)
+            {
+                // A build that does not run is no choice.
+            }
+        }
+
+        return this;
+    }
+
+    private static async Task<FfmpegBuild> ReadAsync(FfmpegRunner ffmpeg, string tool, string workDir, CancellationToken ct)
     {
         List<string> encoders = [];
         var banner = await ffmpeg.RunAsync(
             new FfmpegCommand
             {
+                Tool = tool,
                 Arguments = ["-encoders"],
                 WorkDir = workDir,
                 StallTimeout = _within,
@@ -43,7 +75,7 @@ public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncod
             },
             ct
         );
-        return new(banner, encoders);
+        return new(banner, encoders) { Tool = tool };
     }
 
     /// <returns>Why this build cannot pull a live input, for the stream's owner, or <see langword="null"/> if it can.</returns>

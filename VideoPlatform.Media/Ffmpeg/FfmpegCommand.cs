@@ -37,6 +37,9 @@ internal sealed record FfmpegCommand
 /// <summary>One run of ffmpeg between pipes, which lasts until its caller ends it.</summary>
 internal sealed record FfmpegPipeCommand
 {
+    /// <summary><c>ffmpeg</c>, or the path of another build.</summary>
+    public string Tool { get; init; } = "ffmpeg";
+
     public required IReadOnlyList<string> Arguments { get; init; }
 
     public required string WorkDir { get; init; }

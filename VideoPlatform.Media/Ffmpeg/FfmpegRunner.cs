@@ -48,6 +48,9 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
 
     internal TimeProvider Time => time;
 
+    /// <summary>The builds that follow the one in use on the PATH. There are none if its path is configured.</summary>
+    internal IEnumerable<string> OtherBuilds => Executables.FindAll(programs.Ffmpeg).DistinctBy(Executables.RealPath).Skip(1);
+
     /// <summary>Detects the sandbox. Otherwise the first run does.</summary>
     public Task PrepareAsync(CancellationToken ct) => SandboxAsync(ct);
 
@@ -72,7 +75,7 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
     /// <summary>Starts ffmpeg between pipes. Disposing the result ends the process.</summary>
     internal async Task<FfmpegPipe> StartAsync(FfmpegPipeCommand command, CancellationToken ct)
     {
-        var launch = await LaunchOfAsync("ffmpeg", command.SourcePath, ct);
+        var launch = await LaunchOfAsync(command.Tool, command.SourcePath, ct);
         var wrapped = (command.HasNetwork ? launch.Sandbox with { Network = [] } : launch.Sandbox).Wrap(
             [launch.Program, .. command.Arguments],
             programs.MemoryBytes,

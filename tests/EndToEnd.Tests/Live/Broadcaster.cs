@@ -16,7 +16,7 @@ internal sealed class Broadcaster : IAsyncDisposable
     private readonly Task<string> _messages;
     private readonly ConcurrentQueue<long> _sent = new();
 
-    private Broadcaster(IEnumerable<string> output)
+    private Broadcaster(string ffmpeg, IEnumerable<string> output)
     {
         // lavfi produces sound only as fast as pictures arrive. A key frame every second is usual for live encoders.
         string[] arguments =
@@ -34,7 +34,7 @@ internal sealed class Broadcaster : IAsyncDisposable
             ).Split(' '),
             .. output,
         ];
-        _ffmpeg = Process.Start(new ProcessStartInfo("ffmpeg", arguments) { RedirectStandardInput = true, RedirectStandardError = true })!;
+        _ffmpeg = Process.Start(new ProcessStartInfo(ffmpeg, arguments) { RedirectStandardInput = true, RedirectStandardError = true })!;
         _messages = _ffmpeg.StandardError.ReadToEndAsync();
         _sending = Task.Run(() => SendAsync(_end.Token));
     }
@@ -44,9 +44,9 @@ internal sealed class Broadcaster : IAsyncDisposable
 
     public double Seconds => (double)_sent.Count / SenderClock.FramesPerSecond;
 
-    public static Broadcaster Push(string url) => new(["-f", "flv", url]);
+    public static Broadcaster Push(string url) => new("ffmpeg", ["-f", "flv", url]);
 
-    public static Broadcaster ListenSrt(int port) => new(["-f", "mpegts", $"srt://127.0.0.1:{port}?mode=listener"]);
+    public static Broadcaster ListenSrt(string ffmpeg, int port) => new(ffmpeg, ["-f", "mpegts", $"srt://127.0.0.1:{port}?mode=listener"]);
 
     public Task SentAsync(double seconds) =>
         Poll.UntilAsync(

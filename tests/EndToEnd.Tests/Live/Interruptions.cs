@@ -101,11 +101,10 @@ public sealed class Interruptions(Platform platform)
     [Trait("Category", "Long")]
     public async Task An_input_that_is_pulled_by_SRT_has_no_discontinuity()
     {
-        await Testing.Media.Tool.RequireSrtAsync();
         await Pool.IdleAsync(platform);
         using var owner = await Account.NewAsync(platform);
         var port = FreePorts.Udp();
-        await using var sender = Broadcaster.ListenSrt(port);
+        await using var sender = Broadcaster.ListenSrt(await Testing.Media.Tool.WithSrtAsync(), port);
         var stream = await TestStream.ProvisionedAsync(platform, owner, $"srt://127.0.0.1:{port}");
         Assert.False((await stream.GetAsync()).GetProperty("ingest").TryGetProperty("pushUrl", out _));
         await using Viewer viewer = new(platform, stream);

@@ -34,10 +34,16 @@ public static class Tool
         return output;
     }
 
-    public static async Task<bool> HasSrtAsync() => (await RunAsync("ffmpeg", "-protocols")).Output.Split().Contains("srt");
+    public static async Task<bool> HasSrtAsync(string ffmpeg = "ffmpeg") =>
+        (await RunAsync(ffmpeg, "-protocols")).Output.Split().Contains("srt");
 
-    /// <summary>Reports the test as skipped if ffmpeg was built without SRT, as conda-forge's is.</summary>
-    public static async Task RequireSrtAsync() => Assert.SkipUnless(await HasSrtAsync(), "The ffmpeg on the PATH has no SRT.");
+    /// <summary>Finds an ffmpeg with SRT, which the pinned one lacks.</summary>
+    public static async Task<string> WithSrtAsync() =>
+        await VideoPlatform
+            .Portability.Executables.FindAll("ffmpeg")
+            .ToAsyncEnumerable()
+            .FirstOrDefaultAsync(async (ffmpeg, _) => await HasSrtAsync(ffmpeg))
+        ?? throw new InvalidOperationException("No ffmpeg on the PATH has SRT. Run: scripts/setup --tests --full");
 
     /// <summary>Returns ffprobe's rows.</summary>
     /// <param name="input">Options and <c>-i</c> with the address.</param>

@@ -59,12 +59,12 @@ internal sealed class Ingest : IAsyncDisposable
 
     /// <summary>Waits for an SRT caller, then sends it a file in real time.</summary>
     /// <returns>The port.</returns>
-    public int ListenSrt(string source)
+    public int ListenSrt(string ffmpeg, string source)
     {
         var port = FreePorts.Udp();
         _broadcasters.Add(
             Process.Start(
-                "ffmpeg",
+                ffmpeg,
                 [
                     .. "-hide_banner -nostdin -v error -re -i".Split(' '),
                     source,

@@ -13,11 +13,9 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
 {
     [Fact]
     [Trait("Category", "Long")]
-    [Trait("Ffmpeg", "Sample")]
     public async Task An_input_is_called_by_SRT_and_shown_from_its_first_frame_to_its_last()
     {
-        await Tool.RequireSrtAsync();
-        var port = Ingest.ListenSrt(await LiveSources.PushAsync("25", 12));
+        var port = Ingest.ListenSrt(await Tool.WithSrtAsync(), await LiveSources.PushAsync("25", 12));
         var id = await Store.ProvisionAsync($"srt://127.0.0.1:{port}?mode=caller");
         await using var worker = WorkerProcess.Start(Store);
         await Store.ReadyAsync(id, Patience);
@@ -85,8 +83,7 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
     [Trait("Category", "Long")]
     public async Task An_input_above_the_accepted_bit_rate_is_dropped_and_one_below_goes_on()
     {
-        await Tool.RequireSrtAsync();
-        var primary = Ingest.ListenSrt(await LiveSources.TooFastAsync(14));
+        var primary = Ingest.ListenSrt(await Tool.WithSrtAsync(), await LiveSources.TooFastAsync(14));
         Ingest.Push("backup", await LiveSources.PushAsync("25", 60));
         var id = await Store.ProvisionAsync($"srt://127.0.0.1:{primary}?mode=caller", Ingest.UrlOf("backup"));
         await using var worker = WorkerProcess.Start(Store);
