@@ -51,6 +51,8 @@ public sealed class StoryboardBuilder(FfmpegRunner ffmpeg)
     private static IReadOnlyList<string> Arguments(StoryboardPlan layout) =>
         [
             .. FfmpegArguments.Quiet,
+            "-filter_threads",
+            "1",
             "-protocol_whitelist",
             "file",
             "-f",

@@ -4,7 +4,9 @@ internal static class PoolServices
 {
     public static IServiceCollection AddPool(this IServiceCollection services) =>
         services
-            .AddSingleton<PoolSlots>()
+            .AddHealthChecks()
+            .AddCheck<FirstFitnessCheck>("first-check")
+            .Services.AddSingleton<PoolSlots>()
             .AddSingleton<FfmpegCheck>()
             .AddSingleton<WorkerFitness>()
             .AddSingleton<TaskRunner>()

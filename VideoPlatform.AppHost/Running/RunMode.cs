@@ -21,6 +21,11 @@ internal static class RunMode
         if (builder.ExecutionContext.IsRunMode)
         {
             PinnedPrograms.Use(builder.Repository, PinnedPrograms.Platform);
+            if (builder.Configuration[ServerProcesses.ContainersSetting] is null && builder.HasStoreData)
+            {
+                Console.WriteLine($"Using the stores in {StateFolder.Of(builder)}. If your data are in containers, add --containers.");
+            }
+
             FormatOneState.Migrate(StateFolder.Of(builder), usesContainers: !builder.RunsProcesses());
         }
     }
@@ -116,6 +121,7 @@ internal static class RunMode
     /// <summary>Runs until the platform is stopped. Deletes temporary state, also after a start that failed.</summary>
     public static void BuildAndRun(this IDistributedApplicationBuilder builder)
     {
+        var isTemporary = builder.Configuration.GetValue<bool>(StateFolder.TemporarySetting);
         var application = builder.Build();
         var stopping = application.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         try
@@ -126,8 +132,13 @@ internal static class RunMode
         {
             // The platform was stopped during its start.
         }
+        catch (Exception exception) when (isTemporary && exception.GetBaseException() is DistributedApplicationException)
+        {
+            Directory.Delete(StateFolder.Of(builder), recursive: true);
+            throw;
+        }
 
-        if (builder.Configuration.GetValue<bool>(StateFolder.TemporarySetting))
+        if (isTemporary)
         {
             Directory.Delete(StateFolder.Of(builder), recursive: true);
         }

@@ -32,6 +32,7 @@ internal static class RunOptions
             {
                 case "--ephemeral":
                     ephemeral = true;
+                    settings.RemoveAll(setting => setting.StartsWith($"--{StateFolder.Setting}=", StringComparison.OrdinalIgnoreCase));
                     settings.Add("--DcpPublisher:RandomizePorts=true");
                     break;
                 case "--state":
@@ -52,7 +53,7 @@ internal static class RunOptions
             }
         }
 
-        // A folder that the user has named is never deleted.
+        // The later option chooses the folder. One that the user has named is never deleted.
         if (ephemeral && !settings.Exists(setting => setting.Contains(StateFolder.Setting, StringComparison.OrdinalIgnoreCase)))
         {
             settings.InsertRange(0, [$"--{StateFolder.Setting}={StateFolder.CreateTemporary()}", $"--{StateFolder.TemporarySetting}=true"]);

@@ -1,3 +1,5 @@
+using System.Net.Http.Json;
+using System.Text.Json;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace VideoPlatform.AppHost.Running;
@@ -97,6 +99,7 @@ internal sealed class StartReport(
               Dashboard            {LoginAt(dashboard)}
             """
         );
+        await ReportUnfitWorkersAsync(addresses, ct);
         if (configuration.GetValue<bool>(ChunkStoreResources.OpenSetting))
         {
             Console.WriteLine(
@@ -107,6 +110,26 @@ internal sealed class StartReport(
         if (configuration[FileSetting] is { } file)
         {
             await EndpointsFile.WriteAsync(file, addresses, ct);
+        }
+    }
+
+    /// <summary>A worker that cannot encode counts as healthy, because a restart would not help and uploads can wait.</summary>
+    private static async Task ReportUnfitWorkersAsync(Dictionary<string, string> addresses, CancellationToken ct)
+    {
+        using HttpClient http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(5) };
+        foreach (var (name, address) in addresses.Where(each => each.Key.StartsWith("processing-worker", StringComparison.Ordinal)))
+        {
+            try
+            {
+                if ((await http.GetFromJsonAsync<JsonElement>($"{address}/health", ct)).TryGetProperty("reason", out var reason))
+                {
+                    Console.WriteLine($"\n  Warning from {name}: {reason} Its log in the dashboard has the details.");
+                }
+            }
+            catch (Exception exception) when (exception is HttpRequestException or TaskCanceledException)
+            {
+                // It has ended meanwhile, which RestartOnExit reports.
+            }
         }
     }
 

@@ -52,8 +52,11 @@ public sealed class StartTests
         await using (AppHostProcess run = new("--minimal", "--ephemeral", "--state", state.FullName))
         {
             Assert.Equal(2, await run.ExitAsync());
-            Assert.Contains("cannot start. Its last lines:", run.Output, StringComparison.Ordinal);
-            Assert.Contains("Install the package postgresql-7.", run.Output, StringComparison.Ordinal);
+            // On a machine without the distribution's servers, another one can be the first to fail.
+            Assert.Matches(
+                @"cannot start\. Its last lines:\n.*(package postgresql-7|Run: VIDEOPLATFORM_PROGRAMS=distribution)",
+                run.Output
+            );
             Assert.DoesNotContain("   at ", run.Output, StringComparison.Ordinal);
         }
 
