@@ -83,7 +83,10 @@ internal static class VideoEncoders
                 "16",
                 .. Rate(Vp9Crf),
                 // With a rate factor, VP9 takes the bit rate as a maximum.
-                .. settings.VideoBitrate is null ? ["-b:v", $"{rendition.MaxKbps}k"] : Array.Empty<string>(),
+                // A requested rate is constant: in its variable mode, libvpx 1.17 exceeds an average by 70%.
+                .. settings.VideoBitrate is null
+                    ? ["-b:v", $"{rendition.MaxKbps}k"]
+                    : (string[])["-minrate", $"{settings.VideoBitrate}", "-maxrate", $"{settings.VideoBitrate}"],
             ],
             "libsvtav1" =>
             [
