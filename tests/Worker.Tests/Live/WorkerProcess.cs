@@ -21,6 +21,7 @@ internal sealed class WorkerProcess : IAsyncDisposable
             ("ASPNETCORE_ENVIRONMENT", "Development"),
             ("Worker:ScratchPath", _scratch),
             ("Worker:Slots", "1"),
+            ("ChunkStore:MetadataUrl", "http://127.0.0.1:0"), // the default is that of a platform on this machine
             ("Worker:LivePixelsPerSecond", "40000000"),
             ("Worker:LivePreset", "ultrafast"),
             ("Streams:ResumeWithinSeconds", "8"),
