@@ -64,6 +64,11 @@ public sealed class Credentials(IOptions<AccountOptions> options, TimeProvider t
 
         // The signature is valid, so the payload can be trusted.
         var claims = JsonSerializer.Deserialize(Base64Url.DecodeFromChars(payload), TokenJson.Default.TokenClaims)!;
+        if (claims.Sid == Guid.Empty)
+        {
+            claims = claims with { Sid = Guid.Parse(claims.Sub) }; // a token of the first release: see 030_first_logins.sql
+        }
+
         return claims.Exp > time.GetUtcNow().ToUnixTimeSeconds() ? claims : null;
     }
 

@@ -12,7 +12,7 @@ internal sealed class StoredData
 {
     private static readonly object _login = new { email = "owner@example.com", password = "correct horse battery staple" };
 
-    private readonly List<((string Name, string Value) Header, HttpStatusCode Status)> _credentials = [];
+    private readonly List<(string Name, string Value)> _credentials = [];
     private readonly List<string> _manifests = [];
     private List<string> _played = [];
     private string _apiKey = "";
@@ -20,16 +20,16 @@ internal sealed class StoredData
     private Guid _chunked;
     private Guid? _private;
 
-    /// <param name="isFirstRelease">3dc216e has no private videos. Its login tokens cannot be revoked, so an upgrade ends them.</param>
+    /// <param name="isFirstRelease">3dc216e has no private videos.</param>
     public static async Task<StoredData> WriteAsync(IReadOnlyDictionary<string, string> endpoints, bool isFirstRelease)
     {
         using var http = LocalClient.Create(new(endpoints["gateway"]));
         StoredData data = new() { _apiKey = $"{(await http.PostForJsonAsync("/api/v1/auth/register", _login)).GetProperty("api_key")}" };
         using PlatformAccount owner = new(http.BaseAddress!, data._apiKey);
         var second = await owner.PostAsync("/api/v1/api-keys", new { name = "second" });
-        data._credentials.Add((("X-API-Key", data._apiKey), HttpStatusCode.OK));
-        data._credentials.Add((("X-API-Key", $"{second.GetProperty("key")}"), HttpStatusCode.OK));
-        data._credentials.Add((await LogInAsync(http), isFirstRelease ? HttpStatusCode.Unauthorized : HttpStatusCode.OK));
+        data._credentials.Add(("X-API-Key", data._apiKey));
+        data._credentials.Add(("X-API-Key", $"{second.GetProperty("key")}"));
+        data._credentials.Add(await LogInAsync(http));
         data._video = await UploadAsync(owner);
         data._manifests.Add($"/stream/{data._video}/manifest");
         data._chunked = await owner.UploadChunksAsync(await Smoke.ClipAsync());
@@ -50,9 +50,9 @@ internal sealed class StoredData
     public async Task CheckAsync(IReadOnlyDictionary<string, string> endpoints)
     {
         using var http = LocalClient.Create(new(endpoints["gateway"]));
-        foreach (var (header, status) in _credentials)
+        foreach (var header in _credentials)
         {
-            Assert.Equal((header, status), (header, await StatusAsync(http, $"/api/v1/videos/{_video}", header)));
+            Assert.Equal((header, HttpStatusCode.OK), (header, await StatusAsync(http, $"/api/v1/videos/{_video}", header)));
         }
 
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(http, $"/api/v1/videos/{_video}", await LogInAsync(http)));
