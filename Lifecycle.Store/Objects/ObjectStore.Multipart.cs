@@ -162,16 +162,32 @@ public sealed partial class ObjectStore
     /// <summary>Aborts all uploads of a key, because a crash can have lost the id of one.</summary>
     public async Task AbortUploadsAsync(string key, CancellationToken ct)
     {
-        foreach (var id in (await ListUploadsAsync(key, ct)).Where(upload => upload.Key == key).Select(upload => upload.Id))
+        foreach (var id in (await RequestUploadsAsync(key, ct)).Where(upload => upload.Key == key).Select(upload => upload.Id))
         {
             await AbortUploadAsync(key, id, ct);
         }
     }
 
     /// <summary>
-    /// Unfinished uploads, at most 1,000 (S3's limit). MinIO only lists those of an exact key, and removes old ones itself.
+    /// Unfinished uploads, at most 1,000 (S3's limit). MinIO finds none by a prefix. Without one, it lists those of all buckets that began
+    /// since its start, so each is confirmed by its key. It removes older ones itself.
     /// </summary>
     public async Task<IReadOnlyList<(string Key, string Id)>> ListUploadsAsync(string prefix, CancellationToken ct)
+    {
+        var found = prefix is "" ? [] : await RequestUploadsAsync(prefix, ct);
+        if (found.Count == 0)
+        {
+            var keys = (await RequestUploadsAsync("", ct)).Select(upload => upload.Key).Distinct();
+            foreach (var key in keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal)).Take(1000))
+            {
+                found.AddRange((await RequestUploadsAsync(key, ct)).Where(upload => upload.Key == key));
+            }
+        }
+
+        return found;
+    }
+
+    private async Task<List<(string Key, string Id)>> RequestUploadsAsync(string prefix, CancellationToken ct)
     {
         var listed = await s3.ListMultipartUploadsAsync(bucket.Name, prefix, ct);
         return [.. (listed.MultipartUploads ?? []).Select(upload => (upload.Key, upload.UploadId))];

@@ -51,10 +51,7 @@ public sealed class SharedStore(Servers servers) : IAsyncLifetime
             {
                 var objects = Store.Get<ObjectStore>();
                 var keys = await objects.ListAsync("", Ct).Select(entry => entry.Key).ToListAsync(Ct);
-                foreach (var (key, _) in await objects.ListUploadsAsync("", Ct)) // MinIO lists those of all buckets
-                {
-                    keys.AddRange((await objects.ListUploadsAsync(key, Ct)).Select(upload => upload.Key));
-                }
+                keys.AddRange((await objects.ListUploadsAsync("", Ct)).Select(upload => upload.Key));
 
                 var known = await Store.QueryAsync("select id from videos", row => row.GetGuid(0));
                 return string.Join(
