@@ -171,7 +171,8 @@ public sealed class RangeTests
         var videoId = await platform.AddVideoAsync();
         platform.Lose("-001", "-002");
         // ffprobe reads through gaps that fit into the socket's buffer instead of seeking. All of this video would fit.
-        string[] seek = ["-recv_buffer_size", "8192", "-read_intervals", "45%+#1"];
+        // The index has only the video track. By default, ffprobe 9 looks for the audio from the fragment that it read last.
+        string[] seek = ["-recv_buffer_size", "8192", "-seek_streams_individually", "0", "-read_intervals", "45%+#1"];
         var pictures = await Tool.ProbeAsync([.. seek, "-i", $"{platform.Http.BaseAddress}api/stream/{videoId}"], "v:0", "packet=pts_time");
         Assert.InRange(double.Parse(pictures[0], CultureInfo.InvariantCulture), 40, 40.5); // starts at the preceding key frame
     }
