@@ -94,14 +94,14 @@ var atATime = isShort ? 3 : 2;
 TestAssembly[] assemblies =
 [
     new("EndToEnd.Tests", 1200, SharesServers: false),
-    new("Worker.Tests", 600),
+    new("Worker.Tests", 1200),
     new("Lifecycle.Tests", 700),
-    new("AppHost.Tests", 400, SharesServers: false),
+    new("AppHost.Tests", 500, SharesServers: false),
     new("Live.Tests", 300),
-    new("Storage.Tests", 450, Computes: true),
+    new("Storage.Tests", 500, Computes: true),
     new("Streaming.Tests", 300),
     new("Backup.Tests", 300),
-    new("Media.Tests", 600, SharesServers: false),
+    new("Media.Tests", 800, SharesServers: false),
     new("Web.Tests", 100, SharesServers: false),
 ];
 var encoding = Array.FindAll(assemblies, assembly => assembly.Name is "Media.Tests" or "Worker.Tests");
