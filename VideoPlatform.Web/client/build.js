@@ -1,9 +1,10 @@
 // Bundles the modules of the pages into wwwroot/assets. What several of them use becomes a file of its own.
 import { build } from 'esbuild';
 import { readdir, rm } from 'node:fs/promises';
+import { fileURLToPath } from 'node:url';
 
-const out = new URL('../wwwroot/assets/', import.meta.url).pathname;
-const from = name => new URL(name, import.meta.url).pathname;
+const from = name => fileURLToPath(new URL(name, import.meta.url));
+const out = from('../wwwroot/assets/');
 // The folder stays: ./run looks at the times of folders.
 for (const old of await readdir(out)) if (old !== '.gitkeep') await rm(out + old);
 const common = { bundle: true, minify: true, target: 'es2022', outdir: out, legalComments: 'linked', logLevel: 'warning' };
