@@ -32,7 +32,8 @@ internal static class ColourFilters
         return picture.Conversion switch
         {
             ColourConversion.FullRange => $"{scale}:in_range=pc:out_range=tv",
-            ColourConversion.LimitedGray => $"{scale}:in_range=tv:out_range=tv",
+            // Equal ranges keep the levels. From 7.1, ffmpeg reads gray as full range even with in_range=tv.
+            ColourConversion.LimitedGray => $"{scale}:in_range=pc:out_range=pc",
             ColourConversion.Rgb => $"{scale}:{To709}",
             ColourConversion.WideGamut => ThroughLinear("bt2020", Gamut(From2020)),
             ColourConversion.DisplayP3 => ThroughLinear("bt709", Gamut(FromP3)),
