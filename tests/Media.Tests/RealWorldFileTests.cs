@@ -184,7 +184,7 @@ public sealed class RealWorldFileTests
             "mkv",
             "color=black:s=160x120:r=5:d=1,format=gray,geq=lum='if(lt(X,80),16,235)'",
             "",
-            "-c:v ffv1 -pix_fmt gray -color_range tv"
+            "-vf setparams=range=tv -c:v ffv1 -pix_fmt gray -color_range tv"
         );
         var published = await Pipeline.RunAsync(source, Pipeline.Quick);
         var levels = await Tool.CheckedAsync(
