@@ -39,6 +39,7 @@ internal static class VideoEncoders
         string[] start = isHalf ? ["-rc_init_occupancy", $"{bits / 2}"] : [];
         string[] buffer = ["-maxrate", $"{maxRate}", "-bufsize", $"{bits}", .. start];
         string[] Rate(double crf) => settings.VideoBitrate is { } bitrate ? ["-b:v", $"{bitrate}"] : ["-crf", $"{crf}"];
+        static string[] Constant(string bitrate) => ["-minrate", bitrate, "-maxrate", bitrate, "-bufsize", bitrate];
         string[] own = settings.VideoCodec switch
         {
             "libx264" =>
@@ -84,9 +85,7 @@ internal static class VideoEncoders
                 .. Rate(Vp9Crf),
                 // With a rate factor, VP9 takes the bit rate as a maximum.
                 // A requested rate is constant: in its variable mode, libvpx 1.17 exceeds an average by 70%.
-                .. settings.VideoBitrate is null
-                    ? ["-b:v", $"{rendition.MaxKbps}k"]
-                    : (string[])["-minrate", $"{settings.VideoBitrate}", "-maxrate", $"{settings.VideoBitrate}"],
+                .. settings.VideoBitrate is null ? ["-b:v", $"{rendition.MaxKbps}k"] : Constant($"{settings.VideoBitrate}"),
             ],
             "libsvtav1" =>
             [
