@@ -18,8 +18,10 @@ internal static class ServerMessages
     [
         Control(RtmpType.WindowSize, BytesOf(WindowBytes)),
         Control(RtmpType.PeerBandwidth, [.. BytesOf(WindowBytes), DynamicLimit]),
-        Control(RtmpType.SetChunkSize, BytesOf(RtmpWriter.ChunkBytes)),
+        ChunkSize,
     ];
+
+    public static RtmpMessage ChunkSize => Control(RtmpType.SetChunkSize, BytesOf(RtmpWriter.ChunkBytes));
 
     public static RtmpMessage Ping { get; } = Event(PingRequest, 0);
 

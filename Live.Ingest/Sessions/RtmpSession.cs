@@ -100,11 +100,16 @@ internal sealed class RtmpSession(
         {
             case "connect" when !_isConnected:
                 _isConnected = StreamClaim.IsApplication(command.Application);
+                if (!_isConnected)
+                {
+                    // No window: ffmpeg would reply to it on the closed connection, and fail before it reads the reason.
+                    writer.Send(ServerMessages.ChunkSize, ServerMessages.UnknownApplication(command.Transaction));
+                    return false;
+                }
+
                 writer.Send(ServerMessages.Settings);
-                writer.Send(
-                    _isConnected ? ServerMessages.Connected(command.Transaction) : ServerMessages.UnknownApplication(command.Transaction)
-                );
-                return _isConnected;
+                writer.Send(ServerMessages.Connected(command.Transaction));
+                return true;
             case "createStream" when _isConnected:
                 writer.Send(ServerMessages.StreamCreated(command.Transaction));
                 return true;
