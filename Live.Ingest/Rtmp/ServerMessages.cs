@@ -18,10 +18,8 @@ internal static class ServerMessages
     [
         Control(RtmpType.WindowSize, BytesOf(WindowBytes)),
         Control(RtmpType.PeerBandwidth, [.. BytesOf(WindowBytes), DynamicLimit]),
-        ChunkSize,
+        Control(RtmpType.SetChunkSize, BytesOf(RtmpWriter.ChunkBytes)),
     ];
-
-    public static RtmpMessage ChunkSize => Control(RtmpType.SetChunkSize, BytesOf(RtmpWriter.ChunkBytes));
 
     public static RtmpMessage Ping { get; } = Event(PingRequest, 0);
 
@@ -52,9 +50,10 @@ internal static class ServerMessages
         return Control(RtmpType.Command, AmfWriter.Write("_result", transaction, server, information));
     }
 
+    /// <summary>Must fit into the default chunk of 128 bytes, because no settings precede it.</summary>
     public static RtmpMessage UnknownApplication(double transaction)
     {
-        var information = Information("error", "NetConnection.Connect.InvalidApp", "The server's URL must end with /live.");
+        var information = Information("error", "NetConnection.Connect.InvalidApp", "The URL must end with /live.");
         return Control(RtmpType.Command, AmfWriter.Write("_error", transaction, null, information));
     }
 

@@ -102,8 +102,8 @@ internal sealed class RtmpSession(
                 _isConnected = StreamClaim.IsApplication(command.Application);
                 if (!_isConnected)
                 {
-                    // No window: ffmpeg would reply to it on the closed connection, and fail before it reads the reason.
-                    writer.Send(ServerMessages.ChunkSize, ServerMessages.UnknownApplication(command.Transaction));
+                    // No settings: ffmpeg would reply to them on the closed connection, and fail before it reads the reason.
+                    writer.Send(ServerMessages.UnknownApplication(command.Transaction));
                     return false;
                 }
 
