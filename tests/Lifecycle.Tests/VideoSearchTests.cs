@@ -244,6 +244,7 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
             """,
             _owner
         );
+        await _store.ExecuteAsync("delete from unindexed_videos"); // the host's first pass may not have ended
         await _store.ExecuteAsync("insert into unindexed_videos values ('ffffffff-ffff-ffff-ffff-ffffffffffff')");
         await _store.Get<VideoIndex>().FillAsync(Ct); // returns early if the host's own pass takes over
         await Poll.UntilAsync(
