@@ -1,5 +1,5 @@
-using Upload.Api.OpenApi;
-using static Upload.Api.OpenApi.BodyDoc;
+using VideoPlatform.Management.OpenApi;
+using static VideoPlatform.Management.OpenApi.BodyDoc;
 
 namespace Upload.Api.Status;
 

@@ -1,6 +1,6 @@
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Messaging;
-using Upload.Api.Videos;
+using VideoPlatform.Management.Videos;
 
 namespace Upload.Api.Status;
 

@@ -1,6 +1,6 @@
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
-using Upload.Api.Videos;
+using VideoPlatform.Management.Videos;
 using VideoPlatform.Media;
 
 namespace Upload.Api.Uploads;

@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations;
-using Upload.Api.Limiting;
+using VideoPlatform.Management.Limiting;
 using VideoPlatform.Media;
 using VideoPlatform.Media.Ffmpeg;
 

@@ -91,12 +91,7 @@ public sealed partial class Documents
     public void Architecture_md_holds_which_project_references_which()
     {
         StringBuilder picture = new("```mermaid\nflowchart LR\n");
-        foreach (
-            var project in Directory
-                .EnumerateDirectories(Repository.PathOf("."))
-                .SelectMany(folder => Directory.EnumerateFiles(folder, "*.csproj"))
-                .Order(StringComparer.Ordinal)
-        )
+        foreach (var project in Repository.Projects.Select(Repository.PathOf))
         {
             var references = XDocument
                 .Load(project)

@@ -9,7 +9,7 @@ using Lifecycle.Store.Videos;
 using Lifecycle.Tests.Webhooks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
-using Upload.Api.Events;
+using VideoPlatform.Management.Events;
 
 namespace Lifecycle.Tests;
 

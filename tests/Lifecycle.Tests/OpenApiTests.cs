@@ -10,10 +10,10 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
 using Microsoft.OpenApi;
 using Upload.Api;
-using Upload.Api.Limiting;
-using Upload.Api.OpenApi;
-using Upload.Api.Webhooks;
 using VideoPlatform.Accounts;
+using VideoPlatform.Management.Limiting;
+using VideoPlatform.Management.OpenApi;
+using VideoPlatform.Management.Webhooks;
 
 namespace Lifecycle.Tests;
 

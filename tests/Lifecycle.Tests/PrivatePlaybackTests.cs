@@ -12,9 +12,9 @@ using Lifecycle.Store.Playback;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Videos;
 using Microsoft.Extensions.Options;
-using Upload.Api.Videos;
 using VideoPlatform.Accounts;
 using VideoPlatform.Data;
+using VideoPlatform.Management.Videos;
 
 namespace Lifecycle.Tests;
 

@@ -23,6 +23,10 @@ public static class Repository
 
     public static string Root { get; } = Find();
 
+    /// <summary>The project files of the product, without tests and benchmarks, as paths relative to the root.</summary>
+    public static IReadOnlyList<string> Projects =>
+        field ??= [.. Files(".csproj").Where(file => file.Split(Path.DirectorySeparatorChar)[0] is not ("tests" or "bench"))];
+
     public static string PathOf(string relative) => Path.Combine(Root, relative);
 
     /// <summary>The files of the checkout with one of these endings, as paths relative to its root. Leaves out what git ignores.</summary>

@@ -1,6 +1,6 @@
 using Npgsql;
-using Upload.Api.Limiting;
 using Upload.Api.Uploads.Tokens;
+using VideoPlatform.Management.Limiting;
 
 namespace Upload.Api.Uploads.Forms;
 

@@ -3,7 +3,7 @@ using Lifecycle.Store.Chunks;
 using Microsoft.AspNetCore.Http.Features;
 using Upload.Api.Chunks;
 using Upload.Api.Uploads.Tokens;
-using Upload.Api.Videos;
+using VideoPlatform.Management.Videos;
 
 namespace Upload.Api.Uploads.Forms;
 

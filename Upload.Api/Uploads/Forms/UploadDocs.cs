@@ -1,6 +1,6 @@
-using Upload.Api.OpenApi;
-using Upload.Api.Videos;
-using static Upload.Api.OpenApi.BodyDoc;
+using VideoPlatform.Management.OpenApi;
+using VideoPlatform.Management.Videos;
+using static VideoPlatform.Management.OpenApi.BodyDoc;
 
 namespace Upload.Api.Uploads.Forms;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using Lifecycle.Contracts.Videos;
-using Upload.Api.Limiting;
 using Upload.Api.Uploads.Tokens;
-using Upload.Api.Videos;
+using VideoPlatform.Management.Limiting;
+using VideoPlatform.Management.Videos;
 
 namespace Upload.Api.Uploads.Sessions;
 

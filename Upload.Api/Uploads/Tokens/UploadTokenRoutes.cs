@@ -1,5 +1,5 @@
 using Microsoft.AspNetCore.Diagnostics;
-using Upload.Api.Videos;
+using VideoPlatform.Management.Videos;
 
 namespace Upload.Api.Uploads.Tokens;
 

@@ -1,5 +1,5 @@
-using Upload.Api.OpenApi;
-using static Upload.Api.OpenApi.Parameters;
+using VideoPlatform.Management.OpenApi;
+using static VideoPlatform.Management.OpenApi.Parameters;
 
 namespace Upload.Api.Uploads.Tus;
 

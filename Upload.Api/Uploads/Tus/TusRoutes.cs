@@ -1,6 +1,6 @@
 using Lifecycle.Contracts.Videos;
-using Upload.Api.Limiting;
 using Upload.Api.Uploads.Tokens;
+using VideoPlatform.Management.Limiting;
 
 namespace Upload.Api.Uploads.Tus;
 

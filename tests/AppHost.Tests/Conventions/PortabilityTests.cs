@@ -15,7 +15,7 @@ public sealed class PortabilityTests
             Matching(
                 Repository
                     .Files(".cs", ".csproj", ".props", ".targets")
-                    .Where(file => file.Split('/')[0] is not ("tests" or "bench" or "VideoPlatform.Portability")),
+                    .Where(file => file.Split('/') is not (["tests" or "bench", ..] or [_, "VideoPlatform.Portability", ..])),
                 @"LibraryImport|DllImport|\(PosixSignal\)|""/proc/|SupportedOSPlatform|CA1416"
             )
         );

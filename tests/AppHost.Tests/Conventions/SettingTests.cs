@@ -102,9 +102,8 @@ public sealed class SettingTests
     }
 
     private static IEnumerable<(string Name, string? Default)> Settings() =>
-        Directory
-            .EnumerateDirectories(Repository.Root)
-            .Select(folder => Repository.ProgramOf(Path.GetFileName(folder)))
+        Repository
+            .Projects.Select(project => Repository.ProgramOf(Path.GetFileNameWithoutExtension(project)))
             .Where(program => File.Exists(Path.ChangeExtension(program, "runtimeconfig.json")))
             .SelectMany(program => new ProgramContext(program).OwnAssemblies())
             .SelectMany(assembly => assembly.GetTypes())
@@ -166,7 +165,9 @@ public sealed class SettingTests
         public IEnumerable<Assembly> OwnAssemblies() =>
             Directory
                 .EnumerateFiles(Path.GetDirectoryName(program)!, "*.dll")
-                .Where(file => Directory.Exists(Repository.PathOf(Path.GetFileNameWithoutExtension(file))))
+                .Where(file =>
+                    Repository.Projects.Select(Path.GetFileNameWithoutExtension).Contains(Path.GetFileNameWithoutExtension(file))
+                )
                 .Select(LoadFromAssemblyPath);
 
         protected override Assembly? Load(AssemblyName assemblyName) =>

@@ -8,7 +8,7 @@ using Lifecycle.Store.Workers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Upload.Api.Monitoring;
+using VideoPlatform.Management.Monitoring;
 
 namespace Lifecycle.Tests.Monitoring;
 

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using Lifecycle.Store.Webhooks;
 using Microsoft.Extensions.Logging;
-using Upload.Api.Webhooks;
+using VideoPlatform.Management.Webhooks;
 
 namespace Lifecycle.Tests.Webhooks;
 

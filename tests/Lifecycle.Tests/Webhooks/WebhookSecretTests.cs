@@ -1,8 +1,8 @@
 using Lifecycle.Store.Webhooks;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
-using Upload.Api.Webhooks;
 using VideoPlatform.Accounts;
+using VideoPlatform.Management.Webhooks;
 
 namespace Lifecycle.Tests.Webhooks;
 

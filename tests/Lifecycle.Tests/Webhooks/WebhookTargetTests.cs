@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Upload.Api.Webhooks;
+using VideoPlatform.Management.Webhooks;
 
 namespace Lifecycle.Tests.Webhooks;
 

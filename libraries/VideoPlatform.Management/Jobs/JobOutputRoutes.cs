@@ -1,0 +1,116 @@
+using Lifecycle.Contracts.Jobs;
+using Lifecycle.Store.Jobs;
+using Lifecycle.Store.Objects;
+using Lifecycle.Store.Playback;
+using Microsoft.Net.Http.Headers;
+using VideoPlatform.Management.Limiting;
+
+namespace VideoPlatform.Management.Jobs;
+
+public sealed class DownloadConcurrencyLimit() : ConcurrencyLimit(256);
+
+/// <summary>
+/// Serves a job's output with Range, If-Range, ETag and HEAD. For HLS this is the playlist; the media file is served below it. A playback
+/// token that allows downloads replaces the account's credential.
+/// </summary>
+internal static class JobOutputRoutes
+{
+    public static void MapOutput(this RouteGroupBuilder jobs)
+    {
+        string[] reads = [HttpMethods.Get, HttpMethods.Head];
+        foreach (var path in (string[])["/{jobId}/output", "/{jobId}/output/{name}"])
+        {
+            jobs.MapMethods(path, reads, DownloadAsync)
+                .IsDataPlane()
+                .AllowAnonymous()
+                .WithMetadata(new RouteAccess("an account, or a playback token that allows downloads"));
+        }
+    }
+
+    private static async Task<IResult> DownloadAsync(
+        string jobId,
+        string? token,
+        HttpContext context,
+        Caller? caller,
+        JobStore jobs,
+        VideoStore videos,
+        PlaybackAccess access,
+        ObjectStore objects,
+        DownloadConcurrencyLimit gate,
+        CancellationToken ct
+    )
+    {
+        if (Caller.IsRefused(context.Request, caller) || (caller is null && token is null))
+        {
+            return Problems.Unauthorized.ToResult();
+        }
+
+        if (
+            !Guid.TryParseExact(jobId, "D", out var id)
+            || await jobs.FindAsync(id, ct) is not { } job
+            || !(caller?.MayUse(job.OwnerId) == true || await IsAllowedAsync(job, token, context.Request, videos, access, ct))
+        )
+        {
+            return Problems.UnknownJob.ToResult();
+        }
+
+        if (JobBody.OutputOf(job) is not { } output)
+        {
+            return new ProblemResult(Problems.NoOutput, state: JobLifecycle.Table.NameOf(job.State));
+        }
+
+        var name = context.GetRouteValue("name") as string;
+        var file = name is null ? output.Files[0] : output.Files.Skip(1).FirstOrDefault(each => each.Name == name);
+        if (file is null)
+        {
+            return Problems.UnknownRoute.ToResult();
+        }
+
+        if (gate.TryEnter(ClientKey.Of(context)) is not { } place)
+        {
+            return Problems.Unavailable.ToResult("This server has reached its limit of concurrent downloads. Try again later.");
+        }
+
+        context.Response.RegisterForDispose(place);
+        context.Response.Headers.CacheControl = "private, max-age=31536000, immutable"; // a job's output never changes
+        return new Download(
+            TypedResults.Stream(
+                new ObjectReadStream(objects, file.Key, file.Bytes),
+                file.ContentType,
+                name is null ? $"{job.Id}{Path.GetExtension(file.Name)}" : null,
+                job.FinishedAt,
+                new EntityTagHeaderValue($"\"{file.Sha256}\""),
+                enableRangeProcessing: true
+            )
+        );
+    }
+
+    private static async Task<bool> IsAllowedAsync(
+        JobDetails job,
+        string? token,
+        HttpRequest request,
+        VideoStore videos,
+        PlaybackAccess access,
+        CancellationToken ct
+    ) =>
+        token is not null
+        && await videos.MediaOfAsync(job.VideoId, job.OwnerId, ct) is var media
+        && await access.FindAsync(media, token, request, ct) is { MayDownload: true } grant
+        && JobBody.OutputOf(job) is { } output
+        && grant.Allows(output.Width, output.Height);
+
+    /// <summary>Wraps the framework's download to answer an unsatisfiable range with the platform's problem body.</summary>
+    private sealed class Download(IResult inner) : IResult
+    {
+        public async Task ExecuteAsync(HttpContext httpContext)
+        {
+            await inner.ExecuteAsync(httpContext);
+            if (httpContext.Response is { HasStarted: false, StatusCode: Status416RangeNotSatisfiable } response)
+            {
+                (response.ContentType, response.ContentLength) = (null, null);
+                response.Headers.Remove(HeaderNames.ContentDisposition);
+                await Problems.RangeNotSatisfiable.ToResult().ExecuteAsync(httpContext);
+            }
+        }
+    }
+}

@@ -1,0 +1,197 @@
+using Lifecycle.Contracts.Jobs;
+using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Jobs;
+using Lifecycle.Store.Workers;
+using VideoPlatform.Management.Videos;
+
+namespace VideoPlatform.Management.Jobs;
+
+/// <summary>Routes of <c>/api/v1/jobs</c> and <c>/api/v1/videos/{id}/transcode</c>. Other accounts' jobs are answered with 404.</summary>
+public static class JobRoutes
+{
+    public static IServiceCollection AddJobs(this IServiceCollection services) => services.AddSingleton<DownloadConcurrencyLimit>();
+
+    public static void MapJobs(this IEndpointRouteBuilder routes)
+    {
+        routes.MapPost("/api/v1/videos/{videoId}/transcode", CreateAsync).RequireAuthorization();
+        var jobs = routes.MapGroup("/api/v1/jobs").RequireAuthorization();
+        jobs.MapGet("/", ListAsync);
+        jobs.MapGet("/{jobId}", GetAsync);
+        jobs.MapDelete("/{jobId}", DeleteAsync);
+        MapMove("cancel", JobTrigger.Cancelled, "Job cancelled");
+        MapMove("pause", JobTrigger.Paused, "Job paused");
+        MapMove("resume", JobTrigger.Resumed, "Job resumed");
+        jobs.MapOutput();
+        routes.MapDeadLetters();
+
+        void MapMove(string verb, JobTrigger trigger, string done) =>
+            jobs.MapPost($"/{{jobId}}/{verb}", (string jobId, Caller caller, JobStore store, CancellationToken ct) =>
+                MoveAsync(jobId, caller, store, trigger, done, ct)
+            );
+    }
+
+    /// <returns>The job, or <see langword="null"/> if it is unknown or not the caller's.</returns>
+    internal static async Task<JobDetails?> FindAsync(string jobId, Caller caller, JobStore jobs, CancellationToken ct) =>
+        Guid.TryParseExact(jobId, "D", out var id) && await jobs.FindAsync(id, ct) is { } job && caller.MayUse(job.OwnerId) ? job : null;
+
+    private static async Task<IResult> CreateAsync(
+        string videoId,
+        Caller caller,
+        HttpRequest http,
+        TranscodeRequest? request,
+        VideoStore videos,
+        JobStore jobs,
+        WorkerRegistry workers,
+        CancellationToken ct
+    )
+    {
+        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
+        {
+            return Problems.UnknownVideo.ToResult();
+        }
+
+        if (TranscodeValidation.Read(request, await workers.EncodersAsync(ct), out var valid) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (!IdempotencyHeader.TryRead(http, out var key))
+        {
+            return Problems.MalformedHeader.ToResult(IdempotencyHeader.Rule);
+        }
+
+        NewJob job = new(
+            JobKind.Transcode,
+            Version: 0,
+            JsonSerializer.Serialize(valid.Config, JobJson.Default.TranscodeConfig),
+            valid.Priority,
+            key
+        );
+        var (outcome, jobId) = await jobs.CreateAsync(video.Id, job, valid.DependsOn, caller.IsAdmin ? null : caller.UserId, ct);
+        return outcome switch
+        {
+            JobCreation.Created or JobCreation.Repeated => await jobs.FindAsync(jobId, ct) is { } made
+                ? PlainJson.Answer(JobBody.Of(made), JobBodyJson.Default.JobBody, statusCode: Status201Created)
+                : Problems.UnknownVideo.ToResult(), // deleted in between
+            JobCreation.KeyReused => Problems.IdempotencyReused.ToResult(),
+            JobCreation.TooMany => Problems.TooManyJobs.ToResult(
+                $"A video can have at most {JobStore.MaxOpenPerVideo} unfinished jobs. Cancel one or wait until one ends."
+            ),
+            JobCreation.BadDependency => Problems.InvalidField.ToResult(
+                "depends_on must contain only your own jobs that have neither failed nor been cancelled."
+            ),
+            _ => new ProblemResult(
+                Problems.StateConflict,
+                "A failed or deleted video cannot be transcoded.",
+                state: VideoLifecycle.StatusOf(video.State)
+            ),
+        };
+    }
+
+    private static async Task<IResult> ListAsync(
+        Caller caller,
+        JobStore jobs,
+        string? status,
+        string? videoId,
+        string? after,
+        int? limit,
+        CancellationToken ct
+    )
+    {
+        if (Page.Read(after, limit, out var page) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var state = status is null ? null : JobLifecycle.Table.Find(status);
+        if (status is not null && state is null)
+        {
+            return Problems.InvalidField.ToResult($"status must be one of: {string.Join(", ", JobLifecycle.Table.Names)}.");
+        }
+
+        var video = Guid.Empty;
+        if (videoId is not null && !Guid.TryParseExact(videoId, "D", out video))
+        {
+            return Problems.InvalidField.ToResult("videoId must be a video's id (a UUID).");
+        }
+
+        var (shown, next) = page.Cut(
+            await jobs.ListAsync(caller.IsAdmin ? null : caller.UserId, videoId is null ? null : video, state, page.Below, page.Asked, ct),
+            job => job.Id
+        );
+        return PlainJson.Answer(new JobsBody([.. shown.Select(JobBody.Of)], next), JobBodyJson.Default.JobsBody);
+    }
+
+    private static async Task<IResult> GetAsync(string jobId, Caller caller, JobStore jobs, CancellationToken ct) =>
+        await FindAsync(jobId, caller, jobs, ct) is { } job
+            ? PlainJson.Answer(
+                JobBody.Of(job) with
+                {
+                    Tasks = [.. (await jobs.TasksAsync(job.Id, ct)).Select(TaskBody.Of)],
+                },
+                JobBodyJson.Default.JobBody
+            )
+            : Problems.UnknownJob.ToResult();
+
+    private static async Task<IResult> DeleteAsync(string jobId, Caller caller, JobStore jobs, CancellationToken ct)
+    {
+        if (await FindAsync(jobId, caller, jobs, ct) is not { } job)
+        {
+            return Problems.UnknownJob.ToResult();
+        }
+
+        var deletion = await jobs.DeleteAsync(job.Id, ct);
+        return deletion.Outcome switch
+        {
+            TransitionOutcome.Moved => TypedResults.NoContent(),
+            TransitionOutcome.Missing => Problems.UnknownJob.ToResult(),
+            _ => Conflict("Only an ended transcode job can be deleted. Cancel it first.", deletion.State),
+        };
+    }
+
+    /// <summary>Moves a job to another state. Repeating the request succeeds, because the job is already in the target state.</summary>
+    private static async Task<IResult> MoveAsync(
+        string jobId,
+        Caller caller,
+        JobStore jobs,
+        JobTrigger trigger,
+        string done,
+        CancellationToken ct
+    )
+    {
+        if (await FindAsync(jobId, caller, jobs, ct) is not { } job)
+        {
+            return Problems.UnknownJob.ToResult();
+        }
+
+        var move = await jobs.MoveAsync(job.Id, trigger, ct);
+        return move.Outcome switch
+        {
+            TransitionOutcome.Moved or TransitionOutcome.AlreadyThere => PlainJson.Answer(
+                new MessageBody(done),
+                JobBodyJson.Default.MessageBody
+            ),
+            TransitionOutcome.Missing => Problems.UnknownJob.ToResult(),
+            _ => Conflict($"The job is {JobLifecycle.Table.NameOf(move.State)}.", move.State),
+        };
+    }
+
+    private static ProblemResult Conflict(string detail, JobState state) =>
+        new(
+            Problems.StateConflict,
+            detail,
+            state: JobLifecycle.Table.NameOf(state),
+            allowed: [.. JobLifecycle.Table.AllowedIn(state).Select(WordOf).OfType<string>()]
+        );
+
+    /// <returns>The API's verb for a trigger, or <see langword="null"/> if clients cannot cause it.</returns>
+    private static string? WordOf(JobTrigger trigger) =>
+        trigger switch
+        {
+            JobTrigger.Paused => "pause",
+            JobTrigger.Resumed => "resume",
+            JobTrigger.Cancelled => "cancel",
+            JobTrigger.Replayed => "retry",
+            _ => null,
+        };
+}

@@ -1,0 +1,42 @@
+using Microsoft.OpenApi;
+
+namespace VideoPlatform.Management.OpenApi;
+
+/// <summary>Response headers that the document describes.</summary>
+public static class Headers
+{
+    public const string RetryAfter = "Retry-After";
+    public const string RateLimit = "RateLimit";
+    public const string RateLimitPolicy = "RateLimit-Policy";
+    public const string Location = "Location";
+    public const string ETag = "ETag";
+    public const string ContentRange = "Content-Range";
+    public const string WwwAuthenticate = "WWW-Authenticate";
+
+    public static readonly IReadOnlyDictionary<string, string> All = new SortedDictionary<string, string>(StringComparer.Ordinal)
+    {
+        [RetryAfter] = "Seconds to wait before retrying the request.",
+        [RateLimit] = "What remains of the limit: \"policy\";r=REQUESTS;t=SECONDS until it is fully available again.",
+        [RateLimitPolicy] = "The limit: \"policy\";q=REQUESTS;w=SECONDS.",
+        [Location] = "The address of the new resource.",
+        [ETag] = "The content's validator.",
+        [ContentRange] = "The range of bytes in the response, and the total size.",
+        [WwwAuthenticate] = "Bearer.",
+        ["Tus-Resumable"] = "The protocol's version, 1.0.0.",
+        ["Tus-Version"] = "The protocol versions that the server supports.",
+        ["Tus-Extension"] = "The extensions that the server supports.",
+        ["Tus-Max-Size"] = "The largest upload, in bytes.",
+        ["Tus-Checksum-Algorithm"] = "The algorithms that Upload-Checksum supports.",
+        ["Upload-Offset"] = "The number of bytes that are stored durably.",
+        ["Upload-Length"] = "The upload's size in bytes.",
+        ["Upload-Metadata"] = "As sent when the upload was created.",
+        ["Upload-Concat"] = "As sent when the upload was created.",
+        ["Upload-Expires"] = "When an unfinished upload is removed.",
+        ["X-Video-Id"] = "The id of the upload's video.",
+    };
+
+    public static IOpenApiHeader Reference(string name, OpenApiDocument document) =>
+        All.ContainsKey(name)
+            ? new OpenApiHeaderReference(name, document)
+            : throw new ArgumentException($"{name} is not described.", nameof(name));
+}

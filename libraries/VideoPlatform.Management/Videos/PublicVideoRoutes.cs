@@ -1,0 +1,122 @@
+using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Playback;
+
+namespace VideoPlatform.Management.Videos;
+
+/// <summary>What everyone can see of a video.</summary>
+/// <param name="Duration">Seconds.</param>
+/// <param name="Status">pending, processing, ready or failed.</param>
+/// <param name="Poster">The address of a picture, once the video is ready.</param>
+/// <param name="Storyboard">The address of a WebVTT file with preview pictures, once the video is ready.</param>
+/// <param name="Playable">The address of a playlist that plays before the video is ready. Present while there is one.</param>
+public sealed record PublicVideoBody(
+    Guid Id,
+    string Title,
+    string Description,
+    IReadOnlyList<string> Tags,
+    string? Language,
+    string Status,
+    double? Duration,
+    int? Width,
+    int? Height,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset? ReadyAt,
+    PlaybackAddresses Playback,
+    string? Poster,
+    string? Storyboard,
+    string? Playable
+)
+{
+    internal static PublicVideoBody Of(VideoBody video) =>
+        new(
+            video.Id,
+            video.Title,
+            video.Description,
+            video.Tags,
+            video.Language,
+            video.Status,
+            video.Duration,
+            video.Width,
+            video.Height,
+            video.CreatedAt,
+            video.ReadyAt,
+            video.Playback,
+            video.Poster,
+            video.Storyboard,
+            video.Playable
+        );
+}
+
+/// <param name="Next">The value of `after` for the next page; absent on the last page.</param>
+public sealed record PublicVideosBody(IReadOnlyList<PublicVideoBody> Videos, string? Next);
+
+/// <summary><c>/api/v1/public/videos</c>: what videos show to everyone, without an account.</summary>
+public static class PublicVideoRoutes
+{
+    public static void MapPublicVideos(this IEndpointRouteBuilder routes)
+    {
+        routes.MapGet("/api/v1/public/videos", ListAsync).AllowAnonymous();
+        routes.MapGet("/api/v1/public/videos/{videoId}", GetAsync).AllowAnonymous();
+    }
+
+    /// <summary>Lists the videos that can be played and that their owners have made public.</summary>
+    private static async Task<IResult> ListAsync(
+        HttpRequest request,
+        VideoLists videos,
+        string? q,
+        string[]? tag,
+        string? after,
+        int? limit,
+        CancellationToken ct
+    )
+    {
+        if (ListPage.Read(after, limit, null, out var page) is { } refusal)
+        {
+            return refusal;
+        }
+
+        VideoFilter ready = new(null, [VideoLifecycle.Table.NameOf(VideoState.Ready)], page.Order);
+        if (VideoSearch.Read(ready, q, OwnerFields.Public, tag, null, null, out var filter) is { } invalid)
+        {
+            return invalid;
+        }
+
+        var (shown, next) = page.Cut((await videos.ListAsync(filter, page.After, page.Asked, ct)).Videos);
+        return PlainJson.Answer(
+            new PublicVideosBody([.. shown.Select(video => PublicVideoBody.Of(VideoBody.Of(video, request)))], next),
+            VideoJson.Default.PublicVideosBody
+        );
+    }
+
+    private static async Task<IResult> GetAsync(
+        string videoId,
+        string? token,
+        HttpRequest request,
+        VideoStore videos,
+        PlaybackAccess access,
+        CancellationToken ct
+    )
+    {
+        if (!Guid.TryParseExact(videoId, "D", out var id) || await videos.FindAsync(id, ct) is not { } video)
+        {
+            return Problems.UnknownVideo.ToResult();
+        }
+
+        PlaybackGrant? grant = null;
+        if (
+            video.Fields.Visibility == OwnerFields.Private
+            && (grant = await access.FindAsync(await videos.MediaOfAsync(id, video.OwnerId, ct), token, request, ct)) is null
+        )
+        {
+            return Problems.UnknownVideo.ToResult();
+        }
+
+        if (grant is not null)
+        {
+            request.HttpContext.Response.Headers.CacheControl = "private, no-store";
+        }
+
+        return PlainJson.Answer(PublicVideoBody.Of(VideoBody.Of(video, request, grant?.Query ?? "")), VideoJson.Default.PublicVideoBody);
+    }
+}

@@ -1,0 +1,133 @@
+using Lifecycle.Contracts.Webhooks;
+using Lifecycle.Store.Webhooks;
+
+namespace VideoPlatform.Management.Webhooks;
+
+/// <summary>Routes that list, replay and test a webhook's deliveries.</summary>
+internal static class DeliveryRoutes
+{
+    public static void MapDeliveries(this IEndpointRouteBuilder webhooks)
+    {
+        webhooks.MapPost("/{webhookId}/test", TestAsync);
+        webhooks.MapGet("/{webhookId}/deliveries", ListAsync);
+        webhooks.MapGet("/{webhookId}/deliveries/{deliveryId}", GetAsync);
+        webhooks.MapPost("/{webhookId}/deliveries/{deliveryId}/replay", ReplayAsync);
+    }
+
+    /// <summary>Sends a test event, even to a disabled webhook, so that its receiver can be tested before it is enabled again.</summary>
+    private static async Task<IResult> TestAsync(
+        string webhookId,
+        Caller caller,
+        WebhookStore webhooks,
+        DeliveryLog log,
+        CancellationToken ct
+    ) =>
+        await WebhookRoutes.FindAsync(webhookId, caller, webhooks, ct) is { } webhook && await log.TestAsync(webhook.Id, ct) is { } delivery
+            ? PlainJson.Answer(DeliveryBody.Of(delivery), WebhookBodyJson.Default.DeliveryBody, statusCode: Status202Accepted)
+            : Problems.UnknownWebhook.ToResult();
+
+    private static async Task<IResult> ListAsync(
+        string webhookId,
+        Caller caller,
+        WebhookStore webhooks,
+        DeliveryLog log,
+        string? status,
+        string? after,
+        int? limit,
+        CancellationToken ct
+    )
+    {
+        if (await WebhookRoutes.FindAsync(webhookId, caller, webhooks, ct) is not { } webhook)
+        {
+            return Problems.UnknownWebhook.ToResult();
+        }
+
+        if (Page.Read(after, limit, out var page) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var state = status is null ? null : DeliveryLifecycle.Table.Find(status);
+        if (status is not null && state is null)
+        {
+            return Problems.InvalidField.ToResult($"status must be one of {string.Join(", ", DeliveryLifecycle.Table.Names)}.");
+        }
+
+        var (shown, next) = page.Cut(await log.ListAsync(webhook.Id, state, page.Below, page.Asked, ct), delivery => delivery.Id);
+        return PlainJson.Answer(new DeliveriesBody([.. shown.Select(DeliveryBody.Of)], next), WebhookBodyJson.Default.DeliveriesBody);
+    }
+
+    private static async Task<IResult> GetAsync(
+        string webhookId,
+        string deliveryId,
+        Caller caller,
+        WebhookStore webhooks,
+        DeliveryLog log,
+        CancellationToken ct
+    )
+    {
+        if (await WebhookRoutes.FindAsync(webhookId, caller, webhooks, ct) is not { } webhook)
+        {
+            return Problems.UnknownWebhook.ToResult();
+        }
+
+        if (
+            !Guid.TryParseExact(deliveryId, "D", out var id)
+            || await log.FindAsync(webhook.Id, id, ct) is not { } delivery
+            || await log.DetailsAsync(id, ct) is not { } details
+        )
+        {
+            return Problems.UnknownDelivery.ToResult();
+        }
+
+        return PlainJson.Answer(
+            DeliveryBody.Of(delivery) with
+            {
+                Payload = JsonElement.Parse(details.Payload),
+                Attempts = [.. details.Attempts.Select(AttemptBody.Of)],
+            },
+            WebhookBodyJson.Default.DeliveryBody
+        );
+    }
+
+    private static async Task<IResult> ReplayAsync(
+        string webhookId,
+        string deliveryId,
+        Caller caller,
+        WebhookStore webhooks,
+        DeliveryLog log,
+        CancellationToken ct
+    )
+    {
+        if (await WebhookRoutes.FindAsync(webhookId, caller, webhooks, ct) is not { } webhook)
+        {
+            return Problems.UnknownWebhook.ToResult();
+        }
+
+        if (!Guid.TryParseExact(deliveryId, "D", out var id) || await log.FindAsync(webhook.Id, id, ct) is not { } delivery)
+        {
+            return Problems.UnknownDelivery.ToResult();
+        }
+
+        if (!webhook.IsActive && delivery.Event != WebhookEvents.Test)
+        {
+            return new ProblemResult(Problems.StateConflict, "The webhook is disabled. Set is_active to true first.", state: "inactive");
+        }
+
+        return await log.ReplayAsync(webhook.Id, id, ct) switch
+        {
+            TransitionOutcome.Moved when await log.FindAsync(webhook.Id, id, ct) is { } again => PlainJson.Answer(
+                DeliveryBody.Of(again),
+                WebhookBodyJson.Default.DeliveryBody,
+                statusCode: Status202Accepted
+            ),
+            TransitionOutcome.NotAllowed => new ProblemResult(
+                Problems.StateConflict,
+                "The delivery was replaced by later progress and cannot be sent again.",
+                state: DeliveryLifecycle.Table.NameOf(delivery.State),
+                allowed: []
+            ),
+            _ => Problems.UnknownDelivery.ToResult(),
+        };
+    }
+}

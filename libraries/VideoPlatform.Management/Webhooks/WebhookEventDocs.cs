@@ -1,0 +1,109 @@
+using Lifecycle.Contracts.Webhooks;
+using Lifecycle.Store.Webhooks;
+using VideoPlatform.Management.OpenApi;
+
+namespace VideoPlatform.Management.Webhooks;
+
+/// <summary>The payload of a delivery.</summary>
+/// <param name="Event">The event's name, such as <c>job.completed</c>.</param>
+public sealed record EventBody<T>(string Event, DateTimeOffset Timestamp, T Data)
+    where T : class;
+
+/// <summary>All events, each with an example of its payload.</summary>
+public static class WebhookEventDocs
+{
+    internal const string JobCompleted = $$"""
+        {"event":"job.completed","timestamp":"2025-01-17T10:30:00Z",
+         "data":{{{Job}},"status":"completed","progress":100,"finished_at":"2025-01-17T10:30:00Z"} }
+        """;
+
+    private const string Job = $$"""
+        "id":"{{Example.Job}}","video_id":"{{Example.Video}}","priority":10,
+        "created_at":"2025-01-17T09:55:00Z","started_at":"2025-01-17T10:00:00Z"
+        """;
+
+    private const string Video = $$"""
+        "id":"{{Example.Video}}","filename":"video.mp4","size":1234567
+        """;
+
+    private const string Stream = $$"""
+        "id":"launch-2025","title":"The launch","video_id":"{{Example.Video}}"
+        """;
+
+    public static IReadOnlyList<EventDoc> All { get; } =
+    [
+        Of<JobEventData>(WebhookEvents.JobStarted, "A job has started", $$"""{{{Job}},"status":"processing","progress":0}"""),
+        new(WebhookEvents.JobCompleted, "A job has completed", BodyDoc.Json<EventBody<JobEventData>>(JobCompleted)),
+        Of<JobEventData>(
+            WebhookEvents.JobFailed,
+            "A job has failed permanently",
+            $$"""
+            {{{Job}},"status":"failed","progress":45.5,"finished_at":"2025-01-17T10:20:00Z",
+             "error":{"category":"media","reason":"The video stream cannot be decoded."} }
+            """
+        ),
+        Of<JobEventData>(
+            WebhookEvents.JobProgress,
+            "A job's progress; only the latest undelivered report is kept",
+            $$"""{{{Job}},"status":"processing","progress":45.5}"""
+        ),
+        Of<VideoEventData>(WebhookEvents.VideoUploaded, "A video was uploaded", $$"""{{{Video}},"status":"pending"}"""),
+        Of<VideoEventData>(WebhookEvents.VideoReady, "A video can be played", $$"""{{{Video}},"status":"ready"}"""),
+        Of<VideoEventData>(
+            WebhookEvents.VideoFailed,
+            "A video cannot be processed",
+            $$"""{{{Video}},"status":"failed","reason":"The video stream cannot be decoded."}"""
+        ),
+        Of<VideoEventData>(WebhookEvents.VideoDeleted, "A video was deleted", $$"""{{{Video}},"status":"deleted"}"""),
+        Of<VideoEventData>(
+            WebhookEvents.VideoUpdated,
+            "A video's title, description, tags, language, metadata or visibility was changed",
+            $$"""{{{Video}},"status":"ready"}"""
+        ),
+        Of<VideoEventData>(WebhookEvents.VideoRestored, "The deletion of a video was undone", $$"""{{{Video}},"status":"ready"}"""),
+        Of<UploadEventData>(
+            WebhookEvents.UploadExpired,
+            "A resumable upload was not finished in time and was removed",
+            $$"""{"id":"{{Example.Upload}}","filename":"video.mp4","total_size":1234567,"uploaded_bytes":1000000}"""
+        ),
+        Of<StreamEventData>(WebhookEvents.StreamReady, "A live stream can be played", $$"""{{{Stream}},"status":"READY"}"""),
+        Of<StreamEventData>(
+            WebhookEvents.StreamCompleted,
+            "A broadcast has ended; its recording becomes a video",
+            $$"""{{{Stream}},"status":"COMPLETE"}"""
+        ),
+        Of<StreamEventData>(
+            WebhookEvents.StreamFailed,
+            "A live stream could not be provisioned, or was abandoned",
+            $$"""{{{Stream}},"status":"FAILED","reason":"No confirmation came within 900 s."}"""
+        ),
+        Of<StreamEventData>(
+            WebhookEvents.StreamInput,
+            "A live stream's input cannot be shown, lacks something, or is complete again",
+            $$"""{{{Stream}},"status":"READY","reason":"The input has no sound."}"""
+        ),
+        Of<QuotaExceededData>(
+            WebhookEvents.QuotaExceeded,
+            "The daily quota is used up; sent once a day",
+            """{"limit":100,"resets_at":"2025-01-18T00:00:00Z"}"""
+        ),
+        Of<WebhookDisabledData>(
+            WebhookEvents.WebhookDisabled,
+            "Another webhook of the account was disabled",
+            $$"""{"id":"{{Example.Webhook}}","reason":"The receiver answered 410 Gone."}"""
+        ),
+        Of<SystemAlertData>(
+            WebhookEvents.SystemAlert,
+            "The platform needs an operator's attention; sent only to admins' webhooks",
+            """
+            {"severity":"warning","code":"stream-failed","message":"Live stream launch-2025 failed: No worker is up.",
+             "subject":"launch-2025"}
+            """
+        ),
+        Of<WebhookTestData>(WebhookEvents.Test, "A test event, requested with POST .../test", $$"""{"webhook_id":"{{Example.Webhook}}"}"""),
+    ];
+
+    private static EventDoc Of<T>(string name, string summary, string data)
+        where T : class =>
+        new(name, summary, BodyDoc.Json<EventBody<T>>($$"""{"event":"{{name}}","timestamp":"2025-01-17T10:30:00Z","data":{{data}}}"""));
+}

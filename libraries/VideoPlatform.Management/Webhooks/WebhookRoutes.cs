@@ -1,0 +1,186 @@
+using Lifecycle.Contracts.Webhooks;
+using Lifecycle.Store.Webhooks;
+
+namespace VideoPlatform.Management.Webhooks;
+
+/// <summary>Routes of <c>/api/v1/webhooks</c>. Other accounts' webhooks are answered with 404. A generated secret is shown once.</summary>
+public static class WebhookRoutes
+{
+    private const int MaxUrl = 2048;
+
+    private const int MaxSecret = 256;
+
+    public static void MapWebhooks(this IEndpointRouteBuilder routes)
+    {
+        var webhooks = routes.MapGroup("/api/v1/webhooks").RequireAuthorization();
+        webhooks.MapPost("/", CreateAsync);
+        webhooks.MapGet("/", ListAsync);
+        webhooks.MapGet("/{webhookId}", GetAsync);
+        webhooks.MapPatch("/{webhookId}", ChangeAsync);
+        webhooks.MapPut("/{webhookId}", ReplaceAsync);
+        webhooks.MapDelete("/{webhookId}", DeleteAsync);
+        webhooks.MapDeliveries();
+    }
+
+    /// <returns>The webhook, or <see langword="null"/> if it is unknown or not the caller's.</returns>
+    internal static async Task<Webhook?> FindAsync(string webhookId, Caller caller, WebhookStore webhooks, CancellationToken ct) =>
+        Guid.TryParseExact(webhookId, "D", out var id) && await webhooks.FindAsync(id, ct) is { } webhook && caller.MayUse(webhook.OwnerId)
+            ? webhook
+            : null;
+
+    private static async Task<IResult> CreateAsync(
+        Caller caller,
+        WebhookRequest request,
+        WebhookStore webhooks,
+        WebhookSecrets secrets,
+        WebhookTargets targets,
+        CancellationToken ct
+    )
+    {
+        if (RefuseIncomplete(request, targets) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var id = Guid.CreateVersion7();
+        var secret = request.Secret ?? WebhookSecrets.New();
+        var events = AllOf(request.Events!);
+        if (await webhooks.CreateAsync(id, caller.UserId, request.Url!, events, secrets.Encrypt(id, secret), ct) is not { } webhook)
+        {
+            return Problems.TooManyWebhooks.ToResult($"An account can have at most {WebhookStore.MaxPerUser} webhooks. Delete one first.");
+        }
+
+        if (request.IsActive == false)
+        {
+            webhook = await webhooks.ChangeAsync(id, new(null, null, null, false), ct) ?? webhook;
+        }
+
+        return PlainJson.Answer(
+            WebhookBody.Of(webhook, request.Secret is null ? secret : null),
+            WebhookBodyJson.Default.WebhookBody,
+            statusCode: Status201Created
+        );
+    }
+
+    /// <param name="owner">Another account's id, for admins only.</param>
+    private static async Task<IResult> ListAsync(Caller caller, WebhookStore webhooks, string? owner, CancellationToken ct)
+    {
+        var ownerId = caller.UserId;
+        if (owner is not null && (!Guid.TryParseExact(owner, "D", out ownerId) || !caller.MayUse(ownerId)))
+        {
+            return Problems.UnknownUser.ToResult();
+        }
+
+        return PlainJson.Answer(
+            new WebhooksBody([.. (await webhooks.ListAsync(ownerId, ct)).Select(webhook => WebhookBody.Of(webhook))]),
+            WebhookBodyJson.Default.WebhooksBody
+        );
+    }
+
+    private static async Task<IResult> GetAsync(string webhookId, Caller caller, WebhookStore webhooks, CancellationToken ct) =>
+        Answer(await FindAsync(webhookId, caller, webhooks, ct));
+
+    /// <summary>Changes only the fields and the events that the body contains.</summary>
+    private static async Task<IResult> ChangeAsync(
+        string webhookId,
+        Caller caller,
+        WebhookRequest request,
+        WebhookStore webhooks,
+        WebhookSecrets secrets,
+        WebhookTargets targets,
+        CancellationToken ct
+    )
+    {
+        if (Refuse(request, targets) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (await FindAsync(webhookId, caller, webhooks, ct) is not { } webhook)
+        {
+            return Problems.UnknownWebhook.ToResult();
+        }
+
+        var secret = request.Secret is null ? null : secrets.Encrypt(webhook.Id, request.Secret);
+        return Answer(await webhooks.ChangeAsync(webhook.Id, new(request.Url, request.Events, secret, request.IsActive), ct));
+    }
+
+    /// <summary>Replaces the webhook. An absent secret is kept, because clients cannot read it to send it again.</summary>
+    private static async Task<IResult> ReplaceAsync(
+        string webhookId,
+        Caller caller,
+        WebhookRequest request,
+        WebhookStore webhooks,
+        WebhookSecrets secrets,
+        WebhookTargets targets,
+        CancellationToken ct
+    ) =>
+        RefuseIncomplete(request, targets)
+        ?? await ChangeAsync(
+            webhookId,
+            caller,
+            request with
+            {
+                Events = AllOf(request.Events!),
+                IsActive = request.IsActive ?? true,
+            },
+            webhooks,
+            secrets,
+            targets,
+            ct
+        );
+
+    private static async Task<IResult> DeleteAsync(string webhookId, Caller caller, WebhookStore webhooks, CancellationToken ct) =>
+        await FindAsync(webhookId, caller, webhooks, ct) is { } webhook && await webhooks.DeleteAsync(webhook.Id, ct)
+            ? TypedResults.NoContent()
+            : Problems.UnknownWebhook.ToResult();
+
+    private static IResult Answer(Webhook? webhook) =>
+        webhook is null
+            ? Problems.UnknownWebhook.ToResult()
+            : PlainJson.Answer(WebhookBody.Of(webhook), WebhookBodyJson.Default.WebhookBody);
+
+    /// <summary>Adds the events that a complete body does not contain. They are off.</summary>
+    private static Dictionary<string, bool> AllOf(Dictionary<string, bool> events) =>
+        WebhookEvents.Keys.ToDictionary(key => key, key => events.GetValueOrDefault(key));
+
+    /// <summary>Validates a body that must be complete.</summary>
+    private static ProblemResult? RefuseIncomplete(WebhookRequest request, WebhookTargets targets) =>
+        Refuse(request, targets)
+        ?? (request is { Url: not null, Events: not null } ? null : Problems.InvalidField.ToResult("url and events are required."));
+
+    private static ProblemResult? Refuse(WebhookRequest request, WebhookTargets targets)
+    {
+        if (request.Url is { } url && !IsTarget(url))
+        {
+            return Problems.InvalidField.ToResult(
+                $"url must be an absolute http or https URL without user and password, with at most {MaxUrl} characters."
+            );
+        }
+
+        if (request.Url is { } address && targets.Refuses(new Uri(address).DnsSafeHost))
+        {
+            return Problems.InvalidField.ToResult(
+                "url contains an address that is not public. The platform's operator can allow the host with webhooks:allowedHosts."
+            );
+        }
+
+        if (request.Events?.Keys.Except(WebhookEvents.Keys).Any() == true)
+        {
+            return Problems.InvalidField.ToResult($"events can only contain {string.Join(", ", WebhookEvents.Keys)}, each true or false.");
+        }
+
+        return request.Secret is null or { Length: > 0 and <= MaxSecret }
+            ? null
+            : Problems.InvalidField.ToResult($"secret must have 1 to {MaxSecret} characters.");
+    }
+
+    /// <summary>Checks only the form of the URL. The host's addresses can change, so they are checked at every connection.</summary>
+    private static bool IsTarget(string url) =>
+        url.Length <= MaxUrl
+        && !url.Any(char.IsControl)
+        && Uri.TryCreate(url, UriKind.Absolute, out var uri)
+        && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps)
+        && uri.UserInfo.Length == 0
+        && uri.Host.Length > 0;
+}
