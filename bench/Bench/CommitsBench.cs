@@ -11,7 +11,7 @@ namespace Bench;
 /// </summary>
 internal static class CommitsBench
 {
-    private const double Aim = 500;
+    private const double Scale = 500;
     private const int ChunkBytes = 64;
     private const int Nodes = 5;
 
@@ -37,7 +37,7 @@ internal static class CommitsBench
         }
 
         Figures few = new(pairs.Select(pair => pair.Few));
-        Session.Print($"8 clients: {few.Text("0")} commits/s (aim {Aim:0})");
+        Session.Print($"8 clients: {few.Text("0")} commits/s");
         Session.Print($"64 clients: {new Figures(pairs.Select(pair => pair.Many)).Text("0")} commits/s");
         Session.Print($"64 clients have {new Figures(pairs.Select(pair => pair.Many / pair.Few)).Text()} times the rate of 8");
 
@@ -53,7 +53,7 @@ internal static class CommitsBench
             );
         }
 
-        return few.Median / Aim;
+        return few.Median / Scale;
 
         async Task<double> RateAsync(int clients, int commits)
         {

@@ -6,8 +6,6 @@ namespace Bench;
 internal static class HeldChunks
 {
     private const int SmallBytes = 256;
-    private const double AimedRate = 0.9;
-    private const double AimedSeconds = 2;
 
     public static async Task RunAsync(Session session, HttpClient http, CancellationToken ct)
     {
@@ -51,7 +49,7 @@ internal static class HeldChunks
         }
 
         Session.Print(
-            $"seconds from exec to the first 200 of /health (aim {AimedSeconds}): {new Figures(orderly).Text()} with them, "
+            $"seconds from exec to the first 200 of /health: {new Figures(orderly).Text()} with them, "
                 + $"{new Figures(killed).Text()} after kill -9, {new Figures(cold).Text()} not cached; {new Figures(empty).Text()} of an "
                 + "empty node"
         );
@@ -85,7 +83,7 @@ internal static class HeldChunks
 
         Session.Print(
             $"PUT 2 MiB, 8 clients, to the node with stored chunks: {new Figures(rates).Text("0")}/s, relative to the empty node "
-                + $"{new Figures(rates.Zip(peers, (rate, other) => rate / other)).Text()} (aim {AimedRate})"
+                + $"{new Figures(rates.Zip(peers, (rate, other) => rate / other)).Text()}"
         );
     }
 

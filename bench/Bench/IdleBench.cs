@@ -6,7 +6,7 @@ namespace Bench;
 /// <summary>Measures what the services of a platform without clients use: CPU time, memory, and statements to Postgres.</summary>
 internal static class IdleBench
 {
-    private const double AimPercent = 5;
+    private const double ScalePercent = 5;
 
     public static async Task<double> RunAsync(Session session, CancellationToken ct)
     {
@@ -59,7 +59,7 @@ internal static class IdleBench
         }
 
         Session.Print($"% of a core in the following periods: {string.Join(", ", later)}");
-        return uses[^1].Percent / AimPercent;
+        return uses[^1].Percent / ScalePercent;
 
         double CpuSeconds() => platform.Services.Sum(name => ProcessTimes.CpuSeconds(platform.Pid(name)).Total);
     }

@@ -16,20 +16,14 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["upload"] = UploadBench.RunAsync,
     ["status"] = StatusBench.RunAsync,
     ["search"] = SearchBench.RunAsync,
-    ["chunks"] = WorkersBench.RunAsync,
     ["start"] = PlatformStartBench.RunAsync,
-    ["webhooks"] = WebhooksBench.RunAsync,
     ["nodes"] = NodesBench.RunAsync,
     ["commits"] = CommitsBench.RunAsync,
     ["startup"] = PlaybackStartBench.RunAsync,
     ["attack"] = AttackBench.RunAsync,
-    ["coded"] = CodedBench.RunAsync,
     ["idle"] = IdleBench.RunAsync,
     ["large"] = LargeBench.RunAsync,
     ["crowd"] = CrowdBench.RunAsync,
-    ["erasure"] = ErasureBench.RunAsync,
-    ["jobs"] = (session, ct) => ApiBench.RunAsync(session, ApiBench.JobGet, ct),
-    ["initiate"] = (session, ct) => ApiBench.RunAsync(session, ApiBench.Initiate, ct),
 };
 if (args is not [var name, ..] || !benches.TryGetValue(name, out var bench))
 {

@@ -46,7 +46,7 @@ internal static class SegmentsBench
         );
         comparison.Print();
         var gateway = comparison.Ratio("gateway", "nginx");
-        Session.Print($"replica over nginx: {comparison.Ratio("replica", "nginx").Text()} (aim 0.95)");
+        Session.Print($"replica over nginx: {comparison.Ratio("replica", "nginx").Text()}");
         Session.Print($"gateway over nginx: {gateway.Text()} (aim 0.95)");
         return gateway.Median;
     }
