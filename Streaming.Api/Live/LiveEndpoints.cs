@@ -112,7 +112,7 @@ internal sealed class LiveEndpoints(
     {
         metrics.Polled();
         var stream = streams.Open(context.RouteValue("id"));
-        if (context.Request.Headers.ContainsKey(CachePadding.KeyHeader)) // only a gateway gains from a hold
+        if (context.Request.Headers.ContainsKey("X-Cache-Key")) // only a gateway gains from a hold
         {
             stream.PollRate.Count();
         }

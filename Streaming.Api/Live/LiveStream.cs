@@ -82,7 +82,7 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
         }
 
         Log.DatabaseAway(reading.Logger, id, exception.Message);
-        return new(null, Problems.Unavailable.ToResult(retryAfterSeconds: LivePlaylist.TargetSeconds));
+        return new(null, Problems.Unavailable.ToResult(retryAfterSeconds: LivePresentation.TargetSeconds));
     }
 
     private async Task<LiveView?> RefreshAsync(CancellationToken ct)
@@ -133,7 +133,7 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
     {
         if (
             changes.Segments.FirstOrDefault(segment =>
-                Math.Round(segment.Seconds, MidpointRounding.AwayFromZero) > LivePlaylist.TargetSeconds
+                Math.Round(segment.Seconds, MidpointRounding.AwayFromZero) > LivePresentation.TargetSeconds
             ) is
             { } overlong
         )

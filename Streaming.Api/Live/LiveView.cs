@@ -19,11 +19,10 @@ internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, Live
     /// </summary>
     private const int BytesPerFile = 900;
 
-    private readonly string _query = Entitlement.Query(stream.Entitlement);
-    private readonly ConcurrentDictionary<string, Lazy<ServedText>> _playlists = new();
-    private readonly Lazy<ServedText> _multivariant = new(() =>
-        Serve(LiveMultivariant.Render(timeline, Entitlement.Query(stream.Entitlement), static _ => true), metrics)
-    );
+    private readonly Lazy<Presentation> _presentation = new(() => LivePresentation.Of(stream, timeline));
+
+    /// <summary>By the track's name. The multivariant playlist has the empty one.</summary>
+    private readonly ConcurrentDictionary<string, Lazy<ServedText?>> _playlists = new();
 
     public LiveStreamRow Stream => stream;
 
@@ -36,7 +35,7 @@ internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, Live
             : new(
                 Problems.NotReady,
                 "The stream cannot be played yet.",
-                StreamLifecycle.IsOver(stream.Status) ? OverRetrySeconds : LivePlaylist.TargetSeconds,
+                StreamLifecycle.IsOver(stream.Status) ? OverRetrySeconds : LivePresentation.TargetSeconds,
                 StreamLifecycle.Table.NameOf(stream.Status)
             );
 
@@ -47,45 +46,25 @@ internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, Live
     public bool IsHeldThrough(long second) => stream.HeldUntil?.ToUnixTimeSeconds() > second;
 
     /// <returns>Null if the grant allows no track.</returns>
-    public ServedText? Multivariant(PlaybackGrant? grant) =>
-        grant is null ? _multivariant.Value
-        : timeline.Window.Span[^1].Generation.Tracks.Any(track => IsAllowed(track, grant))
-            ? Serve(LiveMultivariant.Render(timeline, grant.Query, track => IsAllowed(track, grant)), metrics)
-        : null;
+    public ServedText? Multivariant(PlaybackGrant? grant) => Serve("", grant);
 
     /// <summary>Whether the grant allows a track of the generations that are known here.</summary>
     public bool IsAllowed(string name, PlaybackGrant? grant) =>
-        grant?.MaxHeight is null || (Find(name) is { } track && IsAllowed(track, grant));
+        grant?.MaxHeight is null || (timeline.Kept.Length > 0 && _presentation.Value.For(grant).Find(name) is not null);
 
     /// <summary>Finds tracks of all generations that are listed, or were until recently.</summary>
-    public ServedText? FindPlaylist(string name, PlaybackGrant? grant)
-    {
-        if (grant is not null)
-        {
-            return Find(name) is { } found && IsAllowed(found, grant)
-                ? Serve(LivePlaylist.Render(timeline, name, found.Row.IsVideo, grant.Query, stream.HasEnded), metrics)
-                : null;
-        }
+    public ServedText? FindPlaylist(string name, PlaybackGrant? grant) =>
+        _presentation.Value.Find(name) is null ? null : Serve(name, grant);
 
-        if (!_playlists.TryGetValue(name, out var rendered) && Find(name) is { } track)
-        {
-            rendered = _playlists.GetOrAdd(name, _ =>
-                new(() => Serve(LivePlaylist.Render(timeline, name, track.Row.IsVideo, _query, stream.HasEnded), metrics))
-            );
-        }
+    private ServedText? Serve(string name, PlaybackGrant? grant) =>
+        grant is null
+            ? _playlists.GetOrAdd(name, key => new(() => Write(_presentation.Value, key))).Value
+            : Write(_presentation.Value.For(grant), name);
 
-        return rendered?.Value;
-    }
-
-    private TimelineTrack? Find(string name) =>
-        timeline.Generations.SelectMany(generation => generation.Tracks).FirstOrDefault(track => track.Name == name);
-
-    private static bool IsAllowed(TimelineTrack track, PlaybackGrant grant) =>
-        !track.Row.IsVideo || grant.Allows(track.Row.Width ?? 0, track.Row.Height ?? 0);
-
-    private static ServedText Serve(string text, LivePlaybackMetrics metrics)
+    private ServedText? Write(Presentation presentation, string name)
     {
         metrics.Rendered();
-        return new(text, Playlist.ContentType);
+        var text = name.Length == 0 ? HlsWriter.Multivariant(presentation) : HlsWriter.Media(presentation, name);
+        return text is null ? null : new(text, HlsWriter.ContentType);
     }
 }

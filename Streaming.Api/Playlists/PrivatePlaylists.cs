@@ -8,28 +8,18 @@ namespace Streaming.Api.Playlists;
 /// </summary>
 internal sealed class PrivatePlaylists(Catalogue catalogue)
 {
+    private readonly Presentation _all = Presentation.Of(catalogue);
+
     /// <returns>Null if the token allows no track.</returns>
-    public ServedText? Multivariant(PlaybackGrant grant)
-    {
-        var allowed = Allowed(grant);
-        return allowed.Tracks.Any() ? new(Playlist.Multivariant(allowed, grant.Query), Playlist.ContentType) : null;
-    }
+    public ServedText? Multivariant(PlaybackGrant grant) =>
+        HlsWriter.Multivariant(_all.For(grant)) is { } text ? new(text, HlsWriter.ContentType) : null;
 
     public ServedText? Find(string name, PlaybackGrant grant) =>
-        Playlist.Media(Allowed(grant), name, grant.Query) is { } text ? new(text, Playlist.ContentType) : null;
+        HlsWriter.Media(_all.For(grant), name) is { } text ? new(text, HlsWriter.ContentType) : null;
 
     public ServedText? Storyboard(PlaybackGrant grant) =>
         StoryboardTrack.Render(catalogue, grant.Query) is { } text ? new(text, StoryboardTrack.ContentType) : null;
 
     public bool IsAllowed(string segmentId, PlaybackGrant grant) =>
-        grant.MaxHeight is null
-        || (SegmentId.TryParse(segmentId, out var id) && Allowed(grant).Tracks.Any(track => track.Name == id.Track));
-
-    private Catalogue Allowed(PlaybackGrant grant) =>
-        grant.MaxHeight is null
-            ? catalogue
-            : catalogue with
-            {
-                Video = [.. catalogue.Video.Where(rendition => grant.Allows(rendition.Width, rendition.Height))],
-            };
+        grant.MaxHeight is null || (SegmentId.TryParse(segmentId, out var id) && _all.For(grant).Find(id.Track) is not null);
 }

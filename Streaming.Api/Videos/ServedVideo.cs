@@ -34,13 +34,14 @@ public sealed class ServedVideo
         Conformance = new(conformance, "application/json");
         if (media is null)
         {
-            _multivariant = new(Playlist.Multivariant(catalogue), Playlist.ContentType);
+            var presentation = Presentation.Of(catalogue);
+            _multivariant = HlsWriter.Multivariant(presentation) is { } variants ? new(variants, HlsWriter.ContentType) : null;
             _storyboard = StoryboardTrack.Render(catalogue) is { } cues ? new(cues, StoryboardTrack.ContentType) : null;
             foreach (var name in catalogue.Tracks.SelectMany(track => (string[])[track.Name, track.Name + TrackName.IFramesSuffix]))
             {
-                if (Playlist.Media(catalogue, name) is { } playlist)
+                if (HlsWriter.Media(presentation, name) is { } playlist)
                 {
-                    _playlists.Add(name, new(playlist, Playlist.ContentType));
+                    _playlists.Add(name, new(playlist, HlsWriter.ContentType));
                 }
             }
         }

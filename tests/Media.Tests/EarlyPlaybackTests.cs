@@ -176,15 +176,15 @@ public sealed class EarlyPlaybackTests
             ../segment/v1-360p-00000.m4s
 
             """,
-            Playlist.Media(growing, "360p")
+            HlsWriter.Media(Presentation.Of(growing), "360p")
         );
-        Assert.Null(Playlist.Media(growing, "720p"));
-        Assert.Null(Playlist.Media(growing, "360p-iframes"));
+        Assert.Null(HlsWriter.Media(Presentation.Of(growing), "720p"));
+        Assert.Null(HlsWriter.Media(Presentation.Of(growing), "360p-iframes"));
 
         early.Add(new(1, Part(Video("360p", 640, 1))));
-        var before = Playlist.Media(growing, "360p")!;
-        Assert.StartsWith(before, Playlist.Media(early.List(Extent.Growing), "360p"), StringComparison.Ordinal);
-        var end = Playlist.Media(early.List(Extent.Abandoned), "360p")!;
+        var before = HlsWriter.Media(Presentation.Of(growing), "360p")!;
+        Assert.StartsWith(before, HlsWriter.Media(Presentation.Of(early.List(Extent.Growing)), "360p"), StringComparison.Ordinal);
+        var end = HlsWriter.Media(Presentation.Of(early.List(Extent.Abandoned)), "360p")!;
         Assert.StartsWith(before, end, StringComparison.Ordinal);
         Assert.EndsWith("../segment/v1-360p-00002.m4s\n#EXT-X-ENDLIST\n", end, StringComparison.Ordinal);
     }
@@ -202,7 +202,7 @@ public sealed class EarlyPlaybackTests
 
         IEnumerable<string> Variants()
         {
-            var text = Playlist.Multivariant(early.List(Extent.Growing), "?token=a");
+            var text = HlsWriter.Multivariant(Presentation.Of(early.List(Extent.Growing)) with { Query = "?token=a" })!;
             HlsRules.Check("early manifest", text);
             Assert.Contains("URI=\"manifest/audio?token=a&early=1\"", text, StringComparison.Ordinal);
             return text.Split('\n')

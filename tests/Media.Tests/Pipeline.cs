@@ -147,7 +147,7 @@ internal sealed class Published
         (_root, Plan, Catalogue, Report) = (root, plan, catalogue, report);
         foreach (var track in catalogue.Tracks)
         {
-            Write($"tracks/{track.Name}.m3u8", Playlist.Media(catalogue, track.Name)!);
+            Write($"tracks/{track.Name}.m3u8", HlsWriter.Media(Presentation.Of(catalogue), track.Name)!);
             Link(track.Init, new SegmentId(catalogue.Version, track.Name, null));
             for (var i = 0; i < track.Segments.Count; i++)
             {
@@ -156,10 +156,13 @@ internal sealed class Published
         }
         foreach (var rendition in catalogue.Video)
         {
-            Write($"tracks/{rendition.Name}-iframes.m3u8", Playlist.Media(catalogue, rendition.Name + TrackName.IFramesSuffix)!);
+            Write(
+                $"tracks/{rendition.Name}-iframes.m3u8",
+                HlsWriter.Media(Presentation.Of(catalogue), rendition.Name + TrackName.IFramesSuffix)!
+            );
         }
         var manifest = System.Text.RegularExpressions.Regex.Replace(
-            Playlist.Multivariant(catalogue),
+            HlsWriter.Multivariant(Presentation.Of(catalogue))!,
             "manifest/(?<track>[a-z0-9-]+)",
             "tracks/${track}.m3u8",
             System.Text.RegularExpressions.RegexOptions.ExplicitCapture,

@@ -67,7 +67,7 @@ public sealed class PlaylistTests
             #EXT-X-I-FRAME-STREAM-INF:BANDWIDTH=1599,AVERAGE-BANDWIDTH=571,CODECS="avc1.64001f",RESOLUTION=854x480,URI="manifest/480p-iframes"
 
             """,
-            Playlist.Multivariant(_sample)
+            HlsWriter.Multivariant(Presentation.Of(_sample))!
         );
 
     [Fact]
@@ -88,13 +88,13 @@ public sealed class PlaylistTests
             #EXT-X-ENDLIST
 
             """,
-            Playlist.Media(_sample, "720p")
+            HlsWriter.Media(Presentation.Of(_sample), "720p")
         );
 
     [Fact]
     public void An_i_frame_playlist_names_the_range_of_each_first_sample()
     {
-        var text = Playlist.Media(_sample, "720p-iframes")!;
+        var text = HlsWriter.Media(Presentation.Of(_sample), "720p-iframes")!;
         Assert.Contains("#EXT-X-I-FRAMES-ONLY", text, StringComparison.Ordinal);
         Assert.Contains("#EXT-X-BYTERANGE:300@0\n../segment/v3-720p-00000.m4s\n", text, StringComparison.Ordinal);
     }
@@ -103,7 +103,7 @@ public sealed class PlaylistTests
     [InlineData("nothing")]
     [InlineData("audio-1-iframes")]
     [InlineData("")]
-    public void What_is_not_in_the_catalogue_has_no_playlist(string name) => Assert.Null(Playlist.Media(_sample, name));
+    public void What_is_not_in_the_catalogue_has_no_playlist(string name) => Assert.Null(HlsWriter.Media(Presentation.Of(_sample), name));
 
     [Fact]
     public void Addresses_resolve_to_the_routes_of_the_server()
@@ -120,7 +120,7 @@ public sealed class PlaylistTests
     [Fact]
     public void Sound_alone_is_a_variant_without_a_group()
     {
-        var text = Playlist.Multivariant(_sample with { Video = [], Audio = [_sample.Audio[0]] });
+        var text = HlsWriter.Multivariant(Presentation.Of(_sample with { Video = [], Audio = [_sample.Audio[0]] }))!;
         Assert.EndsWith(
             "#EXT-X-STREAM-INF:BANDWIDTH=130000,AVERAGE-BANDWIDTH=128000,CODECS=\"mp4a.40.2\"\nmanifest/audio-1\n",
             text,

@@ -1,0 +1,72 @@
+using Streaming.Api.Playlists;
+
+namespace Streaming.Api.Live;
+
+/// <summary>Presents a live stream's window, which is the same in all replicas for the same last segment.</summary>
+internal static class LivePresentation
+{
+    /// <summary>The same for all streams, because it must not change during a stream (RFC 8216, 6.2.1).</summary>
+    public const int TargetSeconds = 2;
+
+    /// <summary>Segments shorter than half the target duration do not count for the peak bit rate (RFC 8216, 4.1).</summary>
+    private const long MinForPeak = TargetSeconds * 1_000_000L / 2;
+
+    /// <param name="timeline">Has at least one segment.</param>
+    public static Presentation Of(LiveStreamRow stream, LiveTimeline timeline)
+    {
+        var newest = timeline.Window.Span[^1].Generation;
+        var tracks = timeline.Generations.Prepend(newest).SelectMany(generation => generation.Tracks).DistinctBy(track => track.Name);
+        return new(PresentationKind.Live, TargetSeconds, stream.HasEnded, [.. tracks.Select(track => track.Row).Select(Present)])
+        {
+            Query = Entitlement.Query(stream.Entitlement),
+        };
+
+        PresentedTrack Present(LiveTrackRow row)
+        {
+            var (peak, average) = Rate(timeline, newest.IndexFor(row.Name, row.IsVideo));
+            return new(row.Name, row.Codecs, peak, average, SegmentsOf(timeline, row))
+            {
+                Video = row.IsVideo ? new(row.Width ?? 0, row.Height ?? 0, row.FrameRate) : null,
+                Audio = row.IsVideo ? null : new("Audio", "und", Channels: 2, IsDefault: true),
+                IsRetired = row.Generation != newest.Number,
+            };
+        }
+    }
+
+    private static IEnumerable<PresentedSegment> SegmentsOf(LiveTimeline timeline, LiveTrackRow track)
+    {
+        foreach (var (sequence, generation, begins, files) in timeline.Kept.TakeLast(timeline.Window.Length))
+        {
+            var index = generation.IndexFor(track.Name, track.IsVideo);
+            yield return new(new(generation.Number, generation.Tracks[index].Name, (int)sequence), files[index].Microseconds / 1e6)
+            {
+                Period = generation.Earlier,
+                FollowsDiscontinuity = begins && generation.Earlier > 0,
+                CapturedAt = files[index].At,
+            };
+        }
+    }
+
+    /// <summary>The peak is the encoder's limit, or the measured peak if that is higher. The average is measured.</summary>
+    private static (long Peak, long Average) Rate(LiveTimeline timeline, int index)
+    {
+        var newest = timeline.Window.Span[^1].Generation;
+        long peak = newest.Tracks[index].Row.Bandwidth,
+            bits = 0,
+            microseconds = 0;
+        foreach (var segment in timeline.Window.Span)
+        {
+            if (segment.Generation == newest)
+            {
+                var file = segment.Files[index];
+                bits += file.Object.Bytes * 8;
+                microseconds += file.Microseconds;
+                peak = file.Microseconds >= MinForPeak ? Math.Max(peak, PerSecond(file.Object.Bytes * 8, file.Microseconds)) : peak;
+            }
+        }
+
+        return (peak, Math.Min(peak, PerSecond(bits, microseconds)));
+    }
+
+    private static long PerSecond(long bits, long microseconds) => (long)Math.Ceiling(bits * 1e6 / microseconds);
+}

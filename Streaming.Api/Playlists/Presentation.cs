@@ -1,0 +1,86 @@
+namespace Streaming.Api.Playlists;
+
+public enum PresentationKind
+{
+    Finished,
+
+    /// <summary>A video that is still being encoded, or whose encoding has failed. It is played from its beginning.</summary>
+    Early,
+
+    /// <summary>A sliding window, played near its end.</summary>
+    Live,
+}
+
+/// <summary>What a player can play at one moment, independent of the manifest's format.</summary>
+/// <param name="TargetSeconds">No segment of any track is longer, when rounded. It never changes (RFC 8216, 6.2.1 and 6.2.4).</param>
+/// <param name="HasEnded">Whether no further segment follows.</param>
+/// <param name="Tracks">Of each kind, the best or default one first.</param>
+public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool HasEnded, IReadOnlyList<PresentedTrack> Tracks)
+{
+    /// <summary>Appended to every address: empty, <c>?entitlement=...</c> or <c>?token=...</c>.</summary>
+    public string Query { get; init; } = "";
+
+    /// <summary>Returns what a viewer's token allows, with the token in every address.</summary>
+    public Presentation For(PlaybackGrant grant) =>
+        this with
+        {
+            Query = grant.Query,
+            Tracks = [.. Tracks.Where(track => track.Video is not { } video || grant.Allows(video.Width, video.Height))],
+        };
+
+    public PresentedTrack? Find(string name) => Tracks.FirstOrDefault(track => track.Name == name);
+
+    public static Presentation Of(Catalogue catalogue)
+    {
+        var longest = catalogue.Tracks.SelectMany(track => track.Segments.Select(track.SecondsOf)).Append(1).Max();
+        return new(
+            catalogue.Extent == Extent.Whole ? PresentationKind.Finished : PresentationKind.Early,
+            Math.Max(catalogue.TargetSeconds, (int)Math.Round(longest, MidpointRounding.AwayFromZero)),
+            catalogue.Extent != Extent.Growing,
+            [.. catalogue.Tracks.Select(Present)]
+        );
+
+        PresentedTrack Present(Track track) =>
+            new(track.Name, track.Codecs, track.PeakBandwidth, track.AverageBandwidth, SegmentsOf(track))
+            {
+                Video = track is VideoRendition video ? new(video.Width, video.Height, video.FrameRate) : null,
+                Audio = track is AudioRendition audio ? new(audio.Label, audio.Language, audio.Channels, audio.IsDefault) : null,
+            };
+
+        IEnumerable<PresentedSegment> SegmentsOf(Track track) =>
+            from each in track.Segments.Index()
+            select new PresentedSegment(
+                new(catalogue.Version, track.Name, each.Index),
+                track.SecondsOf(each.Item),
+                each.Item.KeyFrameBytes
+            );
+    }
+}
+
+/// <param name="Peak">In bit/s, like <paramref name="Average"/>.</param>
+/// <param name="Segments">At least one. Computed when they are read, because a request needs those of one track only.</param>
+public sealed record PresentedTrack(string Name, string Codecs, long Peak, long Average, IEnumerable<PresentedSegment> Segments)
+{
+    public PresentedVideo? Video { get; init; }
+
+    public PresentedAudio? Audio { get; init; }
+
+    /// <summary>Whether it only continues for players that have chosen it earlier.</summary>
+    public bool IsRetired { get; init; }
+}
+
+public sealed record PresentedVideo(int Width, int Height, double? FrameRate);
+
+public sealed record PresentedAudio(string Label, string Language, int Channels, bool IsDefault);
+
+/// <param name="Id">Without its index, it names the initialization segment.</param>
+/// <param name="KeyFrameBytes">Bytes up to the end of the first frame, if known.</param>
+public readonly record struct PresentedSegment(SegmentId Id, double Seconds, long KeyFrameBytes = 0)
+{
+    /// <summary>The number of discontinuities before it.</summary>
+    public int Period { get; init; }
+
+    public bool FollowsDiscontinuity { get; init; }
+
+    public DateTime? CapturedAt { get; init; }
+}
