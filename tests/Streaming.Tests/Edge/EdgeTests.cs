@@ -114,7 +114,11 @@ public sealed class EdgeTests(Stack stack) : IClassFixture<Stack>
         await using var store = await ChunkStore.StartAsync(stack);
         var video = await stack.Library.ReadyAsync(2_500_000, 70_001);
         await stack.Library.AddEdgeCopyAsync(video, await store.PlaceAsync(video, alter: piece => [.. piece[..^1], (byte)~piece[^1]]));
-        await (await stack.StartReplicaAsync($"ChunkStore:MetadataUrl={store.MetadataUrl}")).ReadAllAsync(video);
+        var replica = await stack.StartReplicaAsync($"ChunkStore:MetadataUrl={store.MetadataUrl}");
+        using Readings readings = new(replica.Meters);
+        await replica.ReadAllAsync(video);
+        Assert.True(readings.Of("streaming.edge.failures") > 0, "The edge was not asked.");
+        Assert.Equal((0, video.Segments.Count), (readings.Of(Fetches, "edge"), readings.Of(Fetches, "store")));
     }
 
     [Fact]
