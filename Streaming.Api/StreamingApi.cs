@@ -52,7 +52,6 @@ public static class StreamingApi
 
         // 5. Connections.
         builder.Services.AddSingleton<IMemoryPoolFactory<byte>, TransportMemory>();
-        FileSender.AddTo(builder.Services);
         builder
             .Services.AddOptions<Microsoft.AspNetCore.Server.Kestrel.Core.KestrelServerOptions>()
             .Configure<IOptions<StreamingOptions>>(
@@ -60,7 +59,6 @@ public static class StreamingApi
             );
 
         var app = builder.Build();
-        app.UseCachePadding();
         // Even without an Origin, because the gateway caches answers for all clients.
         app.UseCorsRules("GET, HEAD", "Content-Length, Content-Range, Accept-Ranges, ETag, Retry-After, Age, Date", under: "/stream");
         app.UseServiceDefaults();

@@ -23,24 +23,19 @@ public sealed class TransportMemory : MemoryPool<byte>, IMemoryPoolFactory<byte>
     public MemoryPool<byte> Create(MemoryPoolOptions? options = null) => this;
 
     /// <summary>Starts a response that has its Content-Length, and sends its body without a copy.</summary>
-    /// <param name="body">Must never change: it can still be in use after this call.</param>
-    public static async Task SendAsync(HttpResponse response, Memory<byte> body, CancellationToken ct)
+    /// <param name="take">Returns the body once the response has started. It is disposed when it has been sent.</param>
+    public static async Task SendAsync(HttpResponse response, Func<IMemoryOwner<byte>> take, CancellationToken ct)
     {
-        await StartUncopiedAsync(response, ct);
-        Append(response.BodyWriter, new Borrowed(body));
-        await response.BodyWriter.FlushAsync(ct);
-    }
-
-    /// <summary>Gives a slow client time for the whole Content-Length. Kestrel does that only for bytes that it has copied.</summary>
-    public static Task StartUncopiedAsync(HttpResponse response, CancellationToken ct)
-    {
+        // Kestrel allows a slow client time only for bytes that it has copied.
         if (response.HttpContext.Features.Get<IHttpMinResponseDataRateFeature>() is { MinDataRate: { } rate } progress)
         {
             var sending = TimeSpan.FromSeconds(response.ContentLength!.Value / rate.BytesPerSecond);
             progress.MinDataRate = new(rate.BytesPerSecond, rate.GracePeriod + sending);
         }
 
-        return response.StartAsync(ct);
+        await response.StartAsync(ct);
+        Append(response.BodyWriter, take());
+        await response.BodyWriter.FlushAsync(ct);
     }
 
     /// <summary>
@@ -82,11 +77,4 @@ public sealed class TransportMemory : MemoryPool<byte>, IMemoryPoolFactory<byte>
 
     /// <summary>Does nothing: Kestrel disposes the pool of each address that it stops listening on, and all are this one.</summary>
     protected override void Dispose(bool disposing) { }
-
-    private sealed class Borrowed(Memory<byte> bytes) : IMemoryOwner<byte>
-    {
-        public Memory<byte> Memory => bytes;
-
-        public void Dispose() { }
-    }
 }

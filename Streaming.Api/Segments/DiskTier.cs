@@ -1,11 +1,12 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Threading.Channels;
+using Microsoft.Win32.SafeHandles;
 
 namespace Streaming.Api.Segments;
 
 /// <summary>
-/// Keeps segments in files: those that memory has no room for, and large popular ones. They are written in the background from a bounded
-/// queue: if the disk is too slow, segments are dropped, and no request waits.
+/// Keeps segments that memory has no room for in files. They are written in the background from a bounded queue: if the disk is too slow,
+/// segments are dropped, and no request waits.
 /// </summary>
 public sealed partial class DiskTier(IOptions<StreamingOptions> options, StreamingMetrics metrics, ILogger<DiskTier> logger)
     : BackgroundService
@@ -29,9 +30,10 @@ public sealed partial class DiskTier(IOptions<StreamingOptions> options, Streami
     public DiskFolder Folder { get; } = new(options.Value.DiskPath);
 
     /// <summary>Opens a segment's file, which the caller must close. An evicted file stays readable while it is open.</summary>
-    public bool TryOpen(ServedObject wanted, [NotNullWhen(true)] out FileStream? opened, out int hits)
+    public bool TryOpen(ServedObject wanted, [NotNullWhen(true)] out SafeFileHandle? handle, out int hits)
     {
-        (opened, hits) = (null, 0);
+        handle = null;
+        hits = 0;
         if (!_files.TryGet(wanted.Key, out var file))
         {
             return false;
@@ -39,8 +41,8 @@ public sealed partial class DiskTier(IOptions<StreamingOptions> options, Streami
 
         try
         {
-            opened = new(file.Path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, bufferSize: 0, useAsync: true);
-            if (opened.Length == wanted.Bytes)
+            handle = File.OpenHandle(file.Path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            if (RandomAccess.GetLength(handle) == wanted.Bytes)
             {
                 hits = Interlocked.Increment(ref file.Hits);
                 return true;
@@ -51,7 +53,7 @@ public sealed partial class DiskTier(IOptions<StreamingOptions> options, Streami
             // Evicted meanwhile, or deleted from outside.
         }
 
-        opened?.Dispose();
+        handle?.Dispose();
         _files.Remove(wanted.Key);
         return false;
     }
@@ -61,7 +63,7 @@ public sealed partial class DiskTier(IOptions<StreamingOptions> options, Streami
     /// <summary>Finds a segment that waits to be written.</summary>
     public bool TryGetPending(string key, [NotNullWhen(true)] out byte[]? bytes) => _pending.TryGetValue(key, out bytes);
 
-    /// <summary>Adds a segment that memory has evicted, or that is popular. Does nothing if it is here already.</summary>
+    /// <summary>Adds a segment that memory has evicted.</summary>
     public void Spill(string key, byte[] bytes)
     {
         if (options.Value.DiskBytes > 0 && !_files.Contains(key) && _pending.TryAdd(key, bytes) && !_queue.Writer.TryWrite(key))

@@ -1,9 +1,11 @@
+using Microsoft.Win32.SafeHandles;
+
 namespace Streaming.Api.Segments;
 
 /// <summary>
 /// A segment in memory, in a file or in a running fetch: exactly one of the three is set. Disposing closes the file or leaves the fetch.
 /// </summary>
-public readonly record struct OpenSegment(byte[]? Memory, FileStream? File, SegmentFetch? Fetch) : IDisposable
+public readonly record struct OpenSegment(byte[]? Memory, SafeFileHandle? File, SegmentFetch? Fetch) : IDisposable
 {
     public void Dispose()
     {
@@ -12,10 +14,7 @@ public readonly record struct OpenSegment(byte[]? Memory, FileStream? File, Segm
     }
 }
 
-/// <summary>
-/// Reads from memory, then disk, then the store. Requests for the same object share one fetch. For a large segment the disk comes first,
-/// because a file is sent without a copy (ADR 35).
-/// </summary>
+/// <summary>Reads from memory, then disk, then the store. Requests for the same object share one fetch.</summary>
 public sealed partial class SegmentCache(
     DiskTier disk,
     SegmentFetcher fetcher,
@@ -28,18 +27,15 @@ public sealed partial class SegmentCache(
     private const long MaxInMemory = 16L << 20;
     private const int MaxShare = 8;
 
-    /// <summary>After this many reads from disk, a small segment is loaded into memory again.</summary>
+    /// <summary>After this many reads from disk, a segment is loaded into memory again.</summary>
     private const int PromoteAfter = 2;
 
-    /// <summary>After this many reads from memory, a large segment is written to disk. The copies saved then outweigh the write.</summary>
-    private const int PopularAfter = 8;
-
-    private readonly ScanResistantCache<InMemory> _memory = new(options.Value.MemoryBytes, (key, held, gaveWay) =>
+    private readonly ScanResistantCache<byte[]> _memory = new(options.Value.MemoryBytes, (key, bytes, gaveWay) =>
     {
         if (gaveWay)
         {
             metrics.Evicted("memory");
-            disk.Spill(key, held.Bytes);
+            disk.Spill(key, bytes);
         }
     });
     private readonly ConcurrentDictionary<string, SegmentFetch> _fetches = new();
@@ -74,12 +70,17 @@ public sealed partial class SegmentCache(
     }
 
     /// <summary>
-    /// Fetches the segment after <paramref name="sent"/> if a player is moving along its track: the one before is still cached. Leaves
+    /// Fetches the segment after <paramref name="sent"/> if a player is moving along its track: the one before is still in memory. Leaves
     /// half of the fetch slots to requests.
     /// </summary>
     public void ReadAhead(ServedObject sent)
     {
-        if (sent.Neighbours is not ({ } before, { } after) || after.Bytes > _maxInMemory || IsCached(after) || !IsCached(before))
+        if (
+            sent.Neighbours is not ({ } before, { } after)
+            || after.Bytes > _maxInMemory
+            || IsCached(after)
+            || !_memory.Contains(before.Key)
+        )
         {
             return;
         }
@@ -122,56 +123,39 @@ public sealed partial class SegmentCache(
         return fetch;
     }
 
-    /// <summary>The disk is always asked after memory too, because a segment can move there between the two lookups.</summary>
-    private OpenSegment? OpenCached(ServedObject wanted) =>
-        (SegmentSender.PrefersFile(wanted.Bytes) ? OpenOnDisk(wanted) : null) ?? OpenInMemory(wanted) ?? OpenOnDisk(wanted);
-
-    private OpenSegment? OpenInMemory(ServedObject wanted)
+    private OpenSegment? OpenCached(ServedObject wanted)
     {
-        var bytes = _memory.TryGet(wanted.Key, out var held) ? held.Bytes : null;
-        if (bytes is null && !disk.TryGetPending(wanted.Key, out bytes))
+        if (_memory.TryGet(wanted.Key, out var bytes) || disk.TryGetPending(wanted.Key, out bytes))
         {
-            return null;
+            metrics.Read("memory");
+            return new(bytes, null, null);
         }
 
-        // Again at each doubling, in case the write was dropped or the file evicted.
-        var hits = held is null ? 0 : Interlocked.Increment(ref held.Hits);
-        if (SegmentSender.PrefersFile(wanted.Bytes) && hits >= PopularAfter && int.IsPow2(hits))
-        {
-            disk.Spill(wanted.Key, bytes);
-        }
-
-        metrics.Read("memory");
-        return new(bytes, null, null);
-    }
-
-    private OpenSegment? OpenOnDisk(ServedObject wanted)
-    {
         if (!disk.TryOpen(wanted, out var file, out var hits))
         {
             return null;
         }
 
         metrics.Read("disk");
-        return hits != PromoteAfter || wanted.Bytes > _maxInMemory || SegmentSender.PrefersFile(wanted.Bytes) ? new(null, file, null)
+        return hits != PromoteAfter || wanted.Bytes > _maxInMemory ? new(null, file, null)
             : Promote(wanted, file) is { } promoted ? new(promoted, null, null)
             : null;
     }
 
     /// <summary>Loads a file into memory.</summary>
     /// <returns><see langword="null"/> if the file was truncated; it is then fetched again.</returns>
-    private byte[]? Promote(ServedObject wanted, FileStream file)
+    private byte[]? Promote(ServedObject wanted, SafeFileHandle file)
     {
         using (file)
         {
             var bytes = GC.AllocateUninitializedArray<byte>((int)wanted.Bytes);
-            if (RandomAccess.Read(file.SafeFileHandle, bytes, 0) != bytes.Length)
+            if (RandomAccess.Read(file, bytes, 0) != bytes.Length)
             {
                 disk.Remove(wanted.Key);
                 return null;
             }
 
-            _memory.TryAdd(wanted.Key, new(bytes), bytes.Length);
+            _memory.TryAdd(wanted.Key, bytes, bytes.Length);
             return bytes;
         }
     }
@@ -218,7 +202,7 @@ public sealed partial class SegmentCache(
     {
         if (isWhole && fetch.Memory is { } bytes)
         {
-            _memory.TryAdd(fetch.Object.Key, new(bytes), bytes.Length, isAhead);
+            _memory.TryAdd(fetch.Object.Key, bytes, bytes.Length, isAhead);
         }
         else if (isWhole)
         {
@@ -228,13 +212,6 @@ public sealed partial class SegmentCache(
         {
             DiskFolder.TryDelete(path);
         }
-    }
-
-    private sealed class InMemory(byte[] bytes)
-    {
-        public byte[] Bytes => bytes;
-
-        public int Hits;
     }
 
     private static partial class Log

@@ -9,23 +9,15 @@ public static class SegmentSender
     /// <summary>Bytes per write to the connection: what the server holds in memory for a slow client.</summary>
     private const int Step = 256 * 1024;
 
-    /// <summary>A client gets the time for all these bytes in advance. One that stops reading must not keep a file open for days.</summary>
-    private const int MaxSentFromFile = 16 << 20;
-
-    /// <summary>Whether this many bytes are sent faster from a file than from memory.</summary>
-    public static bool PrefersFile(long length) => length is > Step and <= MaxSentFromFile;
-
     public static Task WriteAsync(HttpContext context, OpenSegment opened, long start, long length) =>
         opened.Memory is { } large && length > Step ? AppendAsync(context, large.AsMemory((int)start, (int)length))
         : opened.Memory is { } memory ? WriteMemoryAsync(context, memory, start, length)
-        : opened.File is not { } file ? WriteFetchAsync(context, opened.Fetch!, start, length)
-        : PrefersFile(length) && FileSender.Of(context) is { } sender
-            ? sender.SendAsync(context.Response, file, start, (int)length, context.RequestAborted)
-        : WriteFileAsync(context, file.SafeFileHandle, start, length);
+        : opened.File is { } file ? WriteFileAsync(context, file, start, length)
+        : WriteFetchAsync(context, opened.Fetch!, start, length);
 
     /// <summary>Sends cached bytes from where they are. With a copy into the connection's buffers, the rate is half.</summary>
     private static Task AppendAsync(HttpContext context, Memory<byte> bytes) =>
-        TransportMemory.SendAsync(context.Response, bytes, context.RequestAborted);
+        TransportMemory.SendAsync(context.Response, () => new CachedBytes(bytes), context.RequestAborted);
 
     private static async Task WriteMemoryAsync(HttpContext context, byte[] bytes, long start, long length)
     {
@@ -89,5 +81,12 @@ public static class SegmentSender
         {
             context.Abort(); // the status is sent; after a broken connection the client resumes by Range
         }
+    }
+
+    private sealed class CachedBytes(Memory<byte> bytes) : IMemoryOwner<byte>
+    {
+        public Memory<byte> Memory => bytes;
+
+        public void Dispose() { }
     }
 }

@@ -43,7 +43,6 @@ public static class StorageNode
             .AddSingleton<ConsensusRoutes>()
             .AddSingleton<NodeHealthRoutes>()
             .AddSingleton<IMemoryPoolFactory<byte>, TransportMemory>();
-        FileSender.AddTo(services);
         services.AddSingleton(provider => provider.GetOptions<NodeOptions>().Credentials);
         services
             .AddOptions<KestrelServerOptions>()

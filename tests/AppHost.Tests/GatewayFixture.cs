@@ -41,7 +41,6 @@ public sealed class GatewayFixture : IAsyncLifetime
         List<Uri[]> addresses = [];
         foreach (var (replica, number) in _replicas.Select((r, i) => (r, i)))
         {
-            replica.UseCachePadding();
             replica.UseWebSockets();
             replica.Run(context =>
             {

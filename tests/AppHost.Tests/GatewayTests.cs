@@ -338,24 +338,18 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
         Assert.Equal(Viewers + 1, arrived);
     }
 
-    /// <summary>Fails if a new nginx has another layout of its cache files. Nothing but speed would be lost then.</summary>
     [Theory]
-    [InlineData("segment/v1-480p-00000.m4s", "public", 200_001, true)]
-    [InlineData("segment/v1-480p-00000.m4s?token=one", "private, no-store", 200_002, true)]
-    [InlineData("manifest/480p?early=1", "public", 200_003, true)]
-    [InlineData("segment/v1-480p-00000.m4s?entitlement=one", "private", 200_004, false)]
-    [InlineData("../my-long-show/manifest/480p", "no-cache", 200_005, true)]
-    [InlineData("../my-long-show/manifest/480p?entitlement=one", "private, no-cache", 200_006, false)]
-    public async Task A_large_body_begins_at_a_page_of_its_cache_file_and_clients_get_no_padding(
-        string target,
-        string caching,
-        int bytes,
-        bool isCached
-    )
+    [InlineData("segment/v1-480p-00000.m4s", "public", 210_000, true)]
+    [InlineData("segment/v1-480p-00000.m4s?token=one", "private, no-store", 220_000, true)]
+    [InlineData("manifest/480p?early=1", "public", 230_000, true)]
+    [InlineData("segment/v1-480p-00000.m4s?entitlement=one", "private", 240_000, false)]
+    [InlineData("../my-long-show/manifest/480p", "no-cache", 250_000, true)]
+    [InlineData("../my-long-show/manifest/480p?entitlement=one", "private, no-cache", 260_000, false)]
+    public async Task The_padding_of_an_older_replica_does_not_reach_clients(string target, string caching, int bytes, bool isCached)
     {
         gateway.Handler = (_, context) =>
         {
-            context.Response.Headers.Server = "counted"; // services send none, and Kestrel would add its own after the padding
+            context.Response.Headers["X-Padding"] = new string('-', 4096);
             context.Response.Headers.CacheControl = caching;
             context.Response.Headers.ETag = "\"a\"";
             context.Response.Headers["X-Accel-Expires"] = "60";
@@ -365,12 +359,12 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
         var path = $"/stream/{Guid.NewGuid()}/{target}";
         for (var request = 0; request < 2; request++)
         {
-            using var answer = await gateway.Http.SendAsync(HttpMethod.Get, path, (CachePadding.KeyHeader, "chosen by the client"));
+            using var answer = await gateway.Http.SendAsync(HttpMethod.Get, path);
             Assert.Equal((HttpStatusCode.OK, bytes), (answer.StatusCode, (await answer.Content.ReadAsByteArrayAsync(Ct)).Length));
-            Assert.False(answer.Headers.Contains(CachePadding.Header));
+            Assert.False(answer.Headers.Contains("X-Padding"));
         }
 
-        Assert.Equal(isCached, gateway.Cached.Any(file => file.Length == CachePadding.PageBytes + bytes));
+        Assert.Equal(isCached, gateway.Cached.Any(file => file.Length - bytes is > 4096 and < 8192));
     }
 
     [Fact]

@@ -2,7 +2,7 @@ using Storage.Node.Log;
 
 namespace Storage.Node.Chunks;
 
-/// <summary>GET and HEAD. Every GET reads and verifies the whole chunk before it sends the first byte.</summary>
+/// <summary>GET and HEAD. Every GET reads the whole chunk into memory and verifies it before it sends the first byte.</summary>
 public sealed partial class ChunkReading(
     NodeStore store,
     IOptions<NodeOptions> options,
@@ -11,8 +11,11 @@ public sealed partial class ChunkReading(
     ILogger<ChunkReading> logger
 )
 {
-    /// <summary>Shorter chunks are copied, which is cheaper than opening their file.</summary>
-    private const int MinSentFromFile = 64 << 10;
+    /// <summary>
+    /// Longer bodies are sent without a copy. Kestrel accepts shorter ones without waiting for the client, so that their buffers could stay
+    /// in use after the request.
+    /// </summary>
+    private const int MaxCopied = 64 << 10;
 
     private static readonly TimeSpan _slow = TimeSpan.FromMilliseconds(10);
 
@@ -54,33 +57,16 @@ public sealed partial class ChunkReading(
         using (buffer)
         {
             var bytes = buffer.Payload(ChunkLimits.MaxBytes);
-            var sender = SenderFor(context, found);
-            await using var file = sender is null ? null : found.Superblock.File.OpenForSending();
-            var entry = found;
-            if ((file is null || !ChunkLog.IsUnchanged(found, bytes.Span)) && (entry = Read(id, bytes.Span, out var refusal)) is null)
+            if (Read(id, bytes.Span, out var refusal) is not { } entry)
             {
                 return refusal;
             }
 
             Took(id, time.GetElapsedTime(started));
             ChunkRoutes.RequireProgress(context);
-            if (sender is null || file is null || entry != found) // compaction can have moved it to another file
-            {
-                return await SendAsync(context, entry, bytes, ct);
-            }
-
-            Describe(context.Response, entry);
-            await sender.SendAsync(context.Response, file, entry.PayloadAt, entry.Length, ct);
-            return Results.Empty;
+            return await SendAsync(context, entry, buffer, ct);
         }
     }
-
-    /// <summary>
-    /// The file could change after it was verified. The reader of a whole chunk can notice that by the ETag, but the reader of a range
-    /// cannot, and gets the verified copy.
-    /// </summary>
-    private static FileSender? SenderFor(HttpContext context, Entry entry) =>
-        entry.Length >= MinSentFromFile && context.Request.Headers.Range.Count == 0 ? FileSender.Of(context) : null;
 
     private Entry? Read(string id, Span<byte> into, out IResult refusal)
     {
@@ -103,7 +89,7 @@ public sealed partial class ChunkReading(
         return null;
     }
 
-    private static async Task<IResult> SendAsync(HttpContext context, Entry entry, ReadOnlyMemory<byte> bytes, CancellationToken ct)
+    private static async Task<IResult> SendAsync(HttpContext context, Entry entry, RentedBuffer buffer, CancellationToken ct)
     {
         var response = context.Response;
         var part = ChunkRange.Of(context.Request, entry.ChecksumHex, entry.Length);
@@ -121,7 +107,13 @@ public sealed partial class ChunkReading(
         }
 
         response.ContentLength = part.Length;
-        await response.Body.WriteAsync(bytes.Slice(part.Start, part.Length), ct);
+        if (part.Length <= MaxCopied)
+        {
+            await response.Body.WriteAsync(buffer.Payload(entry.Length).Slice(part.Start, part.Length), ct);
+            return Results.Empty;
+        }
+
+        await TransportMemory.SendAsync(response, () => buffer.PassOn(part.Start, part.Length), ct);
         return Results.Empty;
     }
 

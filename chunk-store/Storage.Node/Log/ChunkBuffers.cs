@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using Storage.Node.Log.Frames;
@@ -49,11 +50,25 @@ public sealed class RentedBuffer(ChunkBuffers owner, byte[] bytes) : IDisposable
 
     public Memory<byte> Payload(int length) => _bytes.AsMemory(Frames.Frame.HeaderBytes, length);
 
+    /// <summary>
+    /// Passes the buffer on to a new owner, which exposes a part of the payload and returns the buffer. Disposing this one then has no
+    /// effect.
+    /// </summary>
+    public IMemoryOwner<byte> PassOn(int start, int length) =>
+        new PayloadPart(new(owner, Interlocked.Exchange(ref _bytes, null)!), start, length);
+
     public void Dispose()
     {
         if (Interlocked.Exchange(ref _bytes, null) is { } mine)
         {
             owner.Return(mine);
         }
+    }
+
+    private sealed class PayloadPart(RentedBuffer buffer, int start, int length) : IMemoryOwner<byte>
+    {
+        public Memory<byte> Memory => buffer.Payload(start + length)[start..];
+
+        public void Dispose() => buffer.Dispose();
     }
 }

@@ -99,22 +99,6 @@ public sealed class ChunkLog : IAcceptorLog, IAsyncDisposable
         return null;
     }
 
-    /// <summary>Reads a chunk without keeping it, and compares it with the quick checksum of an earlier <see cref="Read"/>.</summary>
-    /// <param name="scratch">At least as long as the chunk. Only its beginning is used.</param>
-    /// <returns><see langword="false"/> also if that is not possible. <see cref="Read"/> then finds out why.</returns>
-    public static bool IsUnchanged(Entry entry, Span<byte> scratch)
-    {
-        try
-        {
-            return entry is { IsCorrupt: false, QuickChecksum: not 0 and var known }
-                && ReadQuickChecksum(entry, scratch[..Math.Min(PieceBytes, entry.Length)]) == known;
-        }
-        catch (Exception exception) when (exception is IOException or ObjectDisposedException)
-        {
-            return false;
-        }
-    }
-
     /// <exception cref="InvalidDataException">The known state may not be the newest, so this acceptor must not answer for this
     /// chunk.</exception>
     public AcceptorState AcceptorStateOf(string id)
@@ -178,10 +162,18 @@ public sealed class ChunkLog : IAcceptorLog, IAsyncDisposable
     /// <param name="isQuick">Whether the quick checksum is enough, if it is known.</param>
     internal void Verify(string id, Entry entry, Span<byte> into, bool isQuick = false)
     {
-        if (
-            ReadQuickChecksum(entry, into) is { } quick
-            && ((isQuick && quick != 0 && quick == entry.QuickChecksum) || SHA256.HashData(into).AsSpan().SequenceEqual(entry.Sha256))
-        )
+        XxHash3 hash = new();
+        var read = 0;
+        for (var at = 0; at < into.Length; at += PieceBytes)
+        {
+            var piece = into.Slice(at, Math.Min(PieceBytes, into.Length - at));
+            read += entry.Superblock.File.Read(piece, entry.PayloadAt + at);
+            hash.Append(piece);
+        }
+
+        var quick = hash.GetCurrentHashAsUInt64();
+        var isKnown = isQuick && quick != 0 && quick == entry.QuickChecksum;
+        if (read == entry.Length && (isKnown || SHA256.HashData(into).AsSpan().SequenceEqual(entry.Sha256)))
         {
             entry.QuickChecksum = quick;
             entry.IsCorrupt = false;
@@ -197,24 +189,5 @@ public sealed class ChunkLog : IAcceptorLog, IAsyncDisposable
         throw new InvalidDataException(
             $"The bytes of {id} in superblock {entry.Superblock.Number} at {entry.Offset} do not match their checksum."
         );
-    }
-
-    /// <param name="into">As long as the payload, or as one piece, which is then used again and again.</param>
-    /// <returns><see langword="null"/> if the file ends within the payload.</returns>
-    private static ulong? ReadQuickChecksum(Entry entry, Span<byte> into)
-    {
-        XxHash3 hash = new();
-        for (var at = 0; at < entry.Length; at += PieceBytes)
-        {
-            var piece = into.Slice(at % into.Length, Math.Min(PieceBytes, entry.Length - at));
-            if (entry.Superblock.File.Read(piece, entry.PayloadAt + at) < piece.Length)
-            {
-                return null;
-            }
-
-            hash.Append(piece);
-        }
-
-        return hash.GetCurrentHashAsUInt64();
     }
 }

@@ -161,34 +161,28 @@ public sealed class SegmentCacheTests(Stack stack) : IClassFixture<Stack>
     }
 
     [Fact]
-    public async Task A_popular_segment_is_sent_from_a_file_as_long_as_that_is_complete()
+    public async Task A_segment_whose_file_was_truncated_is_fetched_again()
     {
         var folder = Directory.CreateTempSubdirectory("segments-");
-        var replica = await stack.StartReplicaAsync($"Streaming:DiskPath={folder.FullName}");
+        var replica = await stack.StartReplicaAsync($"Streaming:DiskPath={folder.FullName}", "Streaming:MemoryBytes=4194304");
         var (video, key) = await SegmentAsync(900_000);
         var bytes = video.Segments[Id];
+        using Readings readings = new(replica.Meters);
         var files = await Poll.UntilAsync(
             async () =>
             {
                 Assert.Equal(bytes, await replica.Client.GetByteArrayAsync(Path(video)));
                 return folder.GetFiles("*", SearchOption.AllDirectories).Where(file => file.Length == bytes.Length).ToList();
             },
-            found => found.Count == 1,
+            found => found.Count == 1 && readings.Of("streaming.segment.reads", "disk") > 0,
             Timely.Within(10),
             "The segment is written"
         );
 
-        // Only the file has these bytes.
-        byte[] marked = [.. bytes.Reverse()];
         using var handle = File.OpenHandle(files[0].FullName, FileMode.Open, FileAccess.Write, FileShare.ReadWrite | FileShare.Delete);
-        await RandomAccess.WriteAsync(handle, marked, 0);
-        await Poll.UntilAsync(() => replica.Client.GetByteArrayAsync(Path(video)), marked.SequenceEqual, Timely.Within(10), "It is sent");
-        using var range = await replica.GetAsync(Path(video), ("Range", "bytes=300001-700000"));
-        Assert.Equal(marked[300_001..700_001], await range.Content.ReadAsByteArrayAsync());
-
         RandomAccess.SetLength(handle, 800_000);
         Assert.Equal(bytes, await replica.Client.GetByteArrayAsync(Path(video)));
-        Assert.Equal(1, stack.Store.GetsOf(key));
+        Assert.Equal(2, stack.Store.GetsOf(key));
         folder.Delete(recursive: true);
     }
 

@@ -10,22 +10,6 @@ public sealed class DeliveryTests(Stack stack) : IClassFixture<Stack>
 {
     private const string Id = "v1-720p-00001.m4s";
 
-    [Fact]
-    public async Task Only_large_segments_for_the_gateway_have_a_head_that_fills_a_page()
-    {
-        const string Key = "/a/key";
-        var video = await stack.Library.ReadyAsync(70_000, 300_000);
-        using var large = await SegmentAsync(video, (CachePadding.KeyHeader, Key));
-        var lines = large.Headers.NonValidated.Concat(large.Content.Headers.NonValidated).Select(line => $"{line.Key}: {line.Value}\r\n");
-        var head = $"HTTP/1.1 200 OK\r\n{string.Concat(lines)}\r\n";
-        Assert.Equal(CachePadding.PageBytes, CachePadding.NginxBytes + Key.Length + head.Length);
-        Assert.Equal(video.Segments[Id], await large.Content.ReadAsByteArrayAsync(Ct));
-
-        using var direct = await SegmentAsync(video);
-        using var small = await stack.Replica.GetAsync($"/stream/{video.Id}/segment/v1-720p-00000.m4s", (CachePadding.KeyHeader, Key));
-        Assert.All([direct, small], answer => Assert.False(answer.EnsureSuccessStatusCode().Headers.Contains(CachePadding.Header)));
-    }
-
     [Theory]
     [InlineData("bytes=0-0")]
     [InlineData("bytes=0-")]

@@ -10,9 +10,9 @@ public sealed class FolderDisk(string folder) : ILogDisk
 
     public IReadOnlyList<string> Names() => [.. Directory.EnumerateFiles(folder).Select(path => Path.GetFileName(path))];
 
-    public ILogFile Create(string name) => Guarded(() => new LogFile(Open(name, FileMode.CreateNew), PathOf(name)));
+    public ILogFile Create(string name) => Guarded(() => new LogFile(Open(name, FileMode.CreateNew)));
 
-    public ILogFile Open(string name) => new LogFile(Open(name, FileMode.Open), PathOf(name));
+    public ILogFile Open(string name) => new LogFile(Open(name, FileMode.Open));
 
     public void Rename(string from, string to) => File.Move(PathOf(from), PathOf(to), overwrite: true);
 
@@ -46,7 +46,7 @@ public sealed class FolderDisk(string folder) : ILogDisk
 
     private string PathOf(string name) => Path.Combine(folder, name);
 
-    private sealed class LogFile(SafeFileHandle handle, string path) : ILogFile
+    private sealed class LogFile(SafeFileHandle handle) : ILogFile
     {
         public long Length => RandomAccess.GetLength(handle);
 
@@ -59,18 +59,6 @@ public sealed class FolderDisk(string folder) : ILogDisk
             }
 
             return read;
-        }
-
-        public FileStream? OpenForSending()
-        {
-            try
-            {
-                return new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, bufferSize: 0, useAsync: true);
-            }
-            catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-            {
-                return null;
-            }
         }
 
         public void Write(IReadOnlyList<ReadOnlyMemory<byte>> buffers, long offset) =>

@@ -33,10 +33,6 @@ public interface ILogFile : IDisposable
     /// <exception cref="ObjectDisposedException">Compaction has deleted the file and moved its records.</exception>
     int Read(Span<byte> buffer, long offset);
 
-    /// <summary>Opens the file once more, for sendfile. It stays readable if compaction deletes it.</summary>
-    /// <returns><see langword="null"/> if that is not possible.</returns>
-    FileStream? OpenForSending();
-
     /// <exception cref="DiskFullException">Part of the data may have been written.</exception>
     void Write(IReadOnlyList<ReadOnlyMemory<byte>> buffers, long offset);
 

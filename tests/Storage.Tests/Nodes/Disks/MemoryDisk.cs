@@ -33,7 +33,6 @@ public sealed class MemoryDisk : ILogDisk
     private readonly Dictionary<string, int> _names = [];
     private readonly Dictionary<int, byte[]> _files = [];
     private int _created;
-    private int _opensForSending;
 
     public MemoryDisk() { }
 
@@ -118,8 +117,6 @@ public sealed class MemoryDisk : ILogDisk
             return [.. _names.Keys];
         }
     }
-
-    public int OpensForSending => Volatile.Read(ref _opensForSending);
 
     public ILogFile Create(string name)
     {
@@ -216,12 +213,6 @@ public sealed class MemoryDisk : ILogDisk
                 from[..read].CopyTo(buffer);
                 return read;
             }
-        }
-
-        public FileStream? OpenForSending()
-        {
-            Interlocked.Increment(ref disk._opensForSending);
-            return null;
         }
 
         public void Write(IReadOnlyList<ReadOnlyMemory<byte>> buffers, long offset) =>

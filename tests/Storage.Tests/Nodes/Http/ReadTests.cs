@@ -3,7 +3,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Storage.Node.Chunks;
 using Storage.Node.Log;
 using Storage.Protocol;
-using Storage.Tests.Nodes.Disks;
 using Storage.Tests.Nodes.Logs;
 
 namespace Storage.Tests.Nodes.Http;
@@ -139,25 +138,7 @@ public sealed class ReadTests(NodeHost node) : IClassFixture<NodeHost>
         Assert.Equal("Chunk corruption detected", await corrupt.DetailAsync());
     }
 
-    [Fact]
-    public async Task A_whole_large_chunk_is_sent_from_its_file_if_that_can_be_opened()
-    {
-        MemoryDisk disk = new(); // its files cannot
-        await using NodeHost own = new() { Disk = disk };
-        await own.StartAsync();
-        var large = LogHost.Bytes(78, 300_000);
-        using var storedLarge = await own.PutAsync("large", large);
-        using var storedSmall = await own.PutAsync("small", _bytes);
-
-        Assert.Equal(_bytes, await own.Client.GetByteArrayAsync("/chunk/small"));
-        using var part = await own.SendAsync(HttpMethod.Get, "/chunk/large", ("Range", "bytes=1000-"));
-        Assert.Equal(large[1000..], await part.Content.ReadAsByteArrayAsync());
-        Assert.Equal(0, disk.OpensForSending);
-
-        Assert.Equal(large, await own.Client.GetByteArrayAsync("/chunk/large"));
-        Assert.Equal(1, disk.OpensForSending);
-    }
-
+    /// <summary>Large bodies are sent from the buffer that they were read into.</summary>
     [Fact]
     public async Task Readers_at_the_same_time_get_their_own_bytes_and_return_their_buffers()
     {
