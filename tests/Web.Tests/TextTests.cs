@@ -11,7 +11,7 @@ public sealed partial class TextTests
     {
         var file = Repository.PathOf("VideoPlatform.Web/Texts/Components.UiTexts.resx");
         var used = Repository
-            .Files(".razor", ".cs", ".js")
+            .Files(".razor", ".cs", ".js", ".ts")
             .Where(path => path.StartsWith("VideoPlatform.Web/", StringComparison.Ordinal))
             .Where(path => !path.Contains("/wwwroot/", StringComparison.Ordinal)) // bundles of the scripts
             .SelectMany(path => Used().Matches(File.ReadAllText(Repository.PathOf(path))))
