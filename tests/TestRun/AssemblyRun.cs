@@ -11,7 +11,7 @@ internal enum Lane
     /// <summary>The quick tests, and a few of each slow kind.</summary>
     Usual,
 
-    /// <summary>Adds more of the slow kinds: unusual sources, kills, the commands in the documents. CI runs these.</summary>
+    /// <summary>Adds more of the slow kinds: unusual sources, kills, the commands in the documents, one browser test. CI runs these.</summary>
     Thorough,
 
     /// <summary>Includes the long tests.</summary>
@@ -92,12 +92,14 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
                 _ when assembly.InBackground => ["-trait", "Category=Background"],
                 _ when assembly.IsSample => ["-trait", "Ffmpeg=Sample"],
                 Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
-                Lane.Browser or Lane.Soak => ["-trait", $"Category={lane}"],
+                Lane.Browser => ["-trait", "Category=Browser", "-trait", "Category=BrowserSmoke"],
+                Lane.Soak => ["-trait", "Category=Soak"],
                 _ when names.Count > 0 => Without("Browser", "Soak", "Containers"),
                 Lane.Full => Without("Background", "Browser", "Soak", "Containers"),
                 Lane.Usual => Without("Thorough", "Long", "Browser", "Soak", "Containers"),
                 _ => Without("Long", "Browser", "Soak", "Containers"),
             },
+            .. lane is Lane.Thorough or Lane.Browser ? [] : Without("BrowserSmoke"),
         ];
         string[] command = ["dotnet", "exec", Repository.ProgramOf(assembly.Name), "-noColor", "-noLogo", "-preEnumerateTheories"];
         ProcessStartInfo start = new("nice", ["-n", assembly.InBackground ? "19" : "0", .. command, "-xml", xml, .. selection])

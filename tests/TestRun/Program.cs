@@ -12,7 +12,8 @@ const string Help = """
 
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock.
                  Includes long ones. Those of --browser and --soak also need their option
-      --thorough runs what CI runs: more unusual sources and kills, the commands in the documents, and a sample with ffmpeg 5.1
+      --thorough runs what CI runs: more unusual sources and kills, the commands in the documents, a sample with ffmpeg 5.1,
+                 and one test in Chromium
       --full     runs the long tests too; less than an hour
       --browser  runs only the web client and hls.js, in Chromium
       --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade, a move; about an hour

@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using VideoPlatform.Portability;
 
 namespace EndToEnd.Tests.Browser;
 
@@ -49,9 +50,11 @@ internal sealed class Visitor : IAsyncDisposable
         TcpProxy? network = null
     )
     {
+        var chromium = Executables.FindAll("chromium").FirstOrDefault()
+            ?? throw new InvalidOperationException("Chromium is not on the PATH. Run: scripts/setup --tests --browser");
         var playwright = await Playwright.CreateAsync();
         var browser = await playwright.Chromium.LaunchAsync(
-            new() { ExecutablePath = "/usr/bin/chromium", Args = ["--autoplay-policy=no-user-gesture-required"] }
+            new() { ExecutablePath = chromium, Args = ["--autoplay-policy=no-user-gesture-required"] }
         );
         var address = network is null ? platform.Http.BaseAddress!.ToString() : $"http://127.0.0.1:{network.Port}";
         var context = await browser.NewContextAsync(
