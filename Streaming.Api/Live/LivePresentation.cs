@@ -11,10 +11,13 @@ internal static class LivePresentation
     /// <summary>Segments shorter than half the target duration do not count for the peak bit rate (RFC 8216, 4.1).</summary>
     private const long MinForPeak = TargetSeconds * 1_000_000L / 2;
 
-    /// <param name="timeline">Has at least one segment.</param>
     public static Presentation Of(LiveStreamRow stream, LiveTimeline timeline)
     {
-        var newest = timeline.Window.Span[^1].Generation;
+        if (timeline.Kept is not [.., { Generation: var newest }])
+        {
+            return new(PresentationKind.Live, TargetSeconds, stream.HasEnded, []);
+        }
+
         var tracks = timeline.Generations.Prepend(newest).SelectMany(generation => generation.Tracks).DistinctBy(track => track.Name);
         return new(PresentationKind.Live, TargetSeconds, stream.HasEnded, [.. tracks.Select(track => track.Row).Select(Present)])
         {

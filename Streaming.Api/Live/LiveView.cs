@@ -50,7 +50,7 @@ internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, Live
 
     /// <summary>Whether the grant allows a track of the generations that are known here.</summary>
     public bool IsAllowed(string name, PlaybackGrant? grant) =>
-        grant?.MaxHeight is null || (timeline.Kept.Length > 0 && _presentation.Value.For(grant).Find(name) is not null);
+        grant?.MaxHeight is null || _presentation.Value.For(grant).Find(name) is not null;
 
     /// <summary>Finds tracks of all generations that are listed, or were until recently.</summary>
     public ServedText? FindPlaylist(string name, PlaybackGrant? grant) =>
