@@ -85,17 +85,12 @@ public sealed class SandboxTests : IDisposable
     [Fact]
     public async Task An_ordinary_user_has_the_same_sandbox()
     {
-        if (!Environment.IsPrivilegedProcess)
-        {
-            return; // this is the process that the test started
-        }
-
         var home = Directory.CreateDirectory(Path.Combine(_scratch, "home")).FullName;
         File.SetUnixFileMode(home, (UnixFileMode)0b111_111_111);
         ProcessStartInfo start = new(
             "setpriv",
             [
-                .. "--reuid 54321 --regid 54321 --clear-groups".Split(' '),
+                .. Environment.IsPrivilegedProcess ? "--reuid 54321 --regid 54321 --clear-groups".Split(' ') : [],
                 await ReachableAsync(
                     Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory()),
                     "dotnet",
@@ -106,8 +101,8 @@ public sealed class SandboxTests : IDisposable
                 await ReachableAsync(Repository.ProgramOf("Media.Tests"), "."),
                 "-noColor",
                 "-noLogo",
-                "-class",
-                typeof(SandboxTests).FullName!,
+                "-method",
+                $"{typeof(SandboxTests).FullName}.It_*",
             ]
         )
         {
@@ -123,7 +118,7 @@ public sealed class SandboxTests : IDisposable
         using var tests = Process.Start(start)!;
         var output = await tests.StandardOutput.ReadToEndAsync(Ct);
         await tests.WaitForExitAsync(Ct);
-        Assert.True(tests.ExitCode == 0 && output.Contains("Total: 3,", StringComparison.Ordinal), output);
+        Assert.True(tests.ExitCode == 0 && output.Contains("Total: 2,", StringComparison.Ordinal), output);
     }
 
     /// <summary>Returns a program, or a copy with parts of its folder if other users cannot reach it, as in root's home.</summary>

@@ -96,7 +96,11 @@ public sealed class StreamJoinerTests
         second[Find(second, box) + 8 + at] ^= 1;
         StreamJoiner joiner = new();
         Assert.NotEmpty(Joined(joiner, first));
-        Assert.Equal(second.Length, WithoutFreeSpace(Joined(joiner, second, 1)).Length);
+        var joined = Joined(joiner, second, 1);
+        var initEnd = Find(second, "moof");
+        Assert.Equal(second[..initEnd], joined[..initEnd]);
+        Assert.Equal(Joined(new(), second, 1), joined); // the fragments are numbered as after a seek
+        Assert.Equal(second.Length, WithoutFreeSpace(joined).Length);
     }
 
     [Theory]
