@@ -1,30 +1,19 @@
-using Processing.Worker.Live;
 using Processing.Worker.Tasks;
 using Processing.Worker.Transcoding;
+using VideoPlatform.Media.Live;
 
 namespace Processing.Worker;
 
 /// <summary>Sends ten small frames and a tone through the live encoder, and its output through the tasks of an upload.</summary>
 internal sealed class TestClip(FfmpegRunner ffmpeg, MediaPlanner planner, ChunkEncoder video, AudioEncoder audio, WorkerOptions options)
 {
-    private const string Name = "clip.mp4";
-    private const string Generator = "testsrc2=s=64x64:r=25:d=0.4[out0];sine=r=48000:d=0.4[out1]";
     private const int Frames = 10;
     private const int TimeoutSeconds = 60;
 
     public async Task EncodeAsync(string folder, CancellationToken ct)
     {
         var settings = JobSettings.Ingest(options) with { StallTimeoutSeconds = TimeoutSeconds, TaskTimeoutSeconds = TimeoutSeconds };
-        PictureFormat picture = new(64, 64, Interlaced: false, DropRepeated: false, ColourConversion.None, new("bt709", "bt709", "bt709"));
-        var live = LiveArguments.Encoder(
-            LivePlan.Of(picture, new(25, 1), hasAudio: true, null),
-            options.LivePreset,
-            [.. FfmpegArguments.Quiet, "-f", "lavfi", "-i", Generator],
-            Name
-        );
-        await ffmpeg.RunAsync(FfmpegCommand.Of(settings, live, folder, sourcePath: null), ct);
-
-        SourceFile source = new(Path.Combine(folder, Name));
+        var source = await new LiveTrial(ffmpeg, options.LivePreset, folder).EncodeAsync(Frames, settings, ct);
         var plan = await planner.PlanAsync(source, folder, settings, null, ct);
         var chunk = await video.EncodeAsync(plan, 0, source, folder, null, ct);
         var tracks = await audio.EncodeAsync(plan, source, folder, null, offer: null, ct);

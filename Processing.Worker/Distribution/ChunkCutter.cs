@@ -11,12 +11,6 @@ public sealed class ChunkCutter(FfmpegRunner ffmpeg)
 {
     private const string Names = "chunk-%05d.mp4";
 
-    /// <summary>A time after the end of every video. The muxer requires at least one.</summary>
-    private const string Never = "1000000";
-
-    /// <summary>A last piece of audio shorter than this fraction of a chunk joins the chunk before it.</summary>
-    private const double MinLastPart = 1.0 / 6;
-
     /// <param name="write">Writes the tracks into a folder, under the file names of <see cref="MuxArguments"/>.</param>
     /// <returns>
     /// The chunks' paths in order. The same tracks always give the same bytes. Another user can write to their folder, so read them with
@@ -27,8 +21,9 @@ public sealed class ChunkCutter(FfmpegRunner ffmpeg)
     {
         var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
         await write(workDir);
+        var arguments = MuxArguments.Chunks(plan, ChunkLimits.ChunkSeconds, Names);
         await ffmpeg.RunAsync(
-            FfmpegCommand.Of(plan.Settings, Arguments(plan), workDir, Path.Combine(workDir, MuxArguments.FirstInput(plan))),
+            FfmpegCommand.Of(plan.Settings, arguments, workDir, Path.Combine(workDir, MuxArguments.FirstInput(plan))),
             ct
         );
         string[] chunks = [.. Directory.EnumerateFiles(workDir, "chunk-*.mp4").Order(StringComparer.Ordinal)];
@@ -47,39 +42,4 @@ public sealed class ChunkCutter(FfmpegRunner ffmpeg)
         using var file = OutputFile.OpenRead(path);
         return file.Length;
     }
-
-    private static IReadOnlyList<string> Arguments(MediaPlan plan) =>
-        [
-            .. FfmpegArguments.Quiet,
-            "-copyts",
-            .. plan.Video is null ? [] : MuxArguments.Input("mov", MuxArguments.VideoInput),
-            .. plan.Audio.Count == 0 ? [] : MuxArguments.Input("mov", MuxArguments.AudioInput(plan, 0)),
-            .. Enumerable
-                .Range(0, (plan.Video is null ? 0 : 1) + Math.Min(plan.Audio.Count, 1))
-                .SelectMany(input => (string[])["-map", $"{input}:0"]),
-            "-c",
-            "copy",
-            .. FfmpegArguments.OnlyMedia,
-            "-f",
-            "segment",
-            "-segment_times",
-            string.Join(',', Cuts(plan).Append(Never)),
-            "-reset_timestamps",
-            "0",
-            "-segment_format",
-            "mp4",
-            // frag_discont: decode times are those of the stream, not of the file. No edit list, because a player would shift by it.
-            "-segment_format_options",
-            "movflags=+frag_keyframe+empty_moov+default_base_moof+frag_discont+skip_trailer:use_editlist=0:"
-                + "avoid_negative_ts=disabled:fflags=+bitexact",
-            Names,
-        ];
-
-    /// <summary>The cuts in seconds: the start of each segment but the first, or every ten seconds if there is no video.</summary>
-    private static IEnumerable<string> Cuts(MediaPlan plan) =>
-        plan.Video is { } video
-            ? video.Segments.Skip(1).Select(segment => OutputClock.Seconds(segment.Cut - (plan.OriginTicks * 100 / 9)))
-            : Enumerable
-                .Range(1, (int)Math.Max(0, (plan.DurationSeconds / ChunkLimits.ChunkSeconds) - MinLastPart))
-                .Select(i => $"{i * ChunkLimits.ChunkSeconds}");
 }

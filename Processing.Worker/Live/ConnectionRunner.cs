@@ -1,6 +1,7 @@
 using Lifecycle.Store.Live;
 using Processing.Worker.Pool;
 using Processing.Worker.Tasks;
+using VideoPlatform.Media.Live;
 
 namespace Processing.Worker.Live;
 
@@ -11,7 +12,7 @@ namespace Processing.Worker.Live;
 internal sealed partial class ConnectionRunner(
     FfmpegRunner ffmpeg,
     FfmpegCheck check,
-    LiveEncoder encoder,
+    GenerationRunner runner,
     ObjectStore objects,
     LiveSegments segments,
     LiveMetrics metrics,
@@ -122,7 +123,7 @@ internal sealed partial class ConnectionRunner(
         using var giveUp = CancellationTokenSource.CreateLinkedTokenSource(held); // ends the encoder as well
         GenerationQueue generations = new(time);
         EncoderProgress progress = new(time);
-        var feed = InputFeed.Of(url, generations);
+        InputFeed feed = new(url, generations);
         broadcast.Report = () => feed.Report(progress.Plan, time.GetUtcNow());
         using InputRecorder recorder = new(first, objects, segments, time, held);
         InputConnection connection = new(broadcast, feed, generations, recorder, progress, time);
@@ -175,7 +176,7 @@ internal sealed partial class ConnectionRunner(
             await foreach (var queue in generations.ReadAllAsync(ct))
             {
                 progress.Began();
-                if (!await encoder.RunAsync(generation, folder, queue, recorder, progress, ct))
+                if (!await runner.RunAsync(generation, folder, queue, recorder, progress, ct))
                 {
                     return false;
                 }

@@ -1,3 +1,5 @@
+using VideoPlatform.Media.Live;
+
 namespace Processing.Worker.Live;
 
 /// <summary>Reads a connection's input, and determines when and why the connection ends.</summary>

@@ -10,9 +10,8 @@ public static class LiveServices
             .AddSingleton<LiveMetrics>()
             .AddHostedService<LiveCapacity>()
             // One connection: probe, encode, publish.
-            .AddSingleton<InputProbe>()
             .AddSingleton<SegmentPublisher>()
-            .AddSingleton<LiveEncoder>()
+            .AddSingleton<GenerationRunner>()
             .AddSingleton<ConnectionRunner>()
             // One session: its connections, then its recording.
             .AddSingleton<BroadcastRunner>()

@@ -1,6 +1,7 @@
 using FFMpegCore;
 using Lifecycle.Store.Live;
 using Processing.Worker.Tasks;
+using VideoPlatform.Media.Live;
 using VideoPlatform.Media.Planning;
 
 namespace Processing.Worker.Live;
@@ -14,12 +15,9 @@ internal sealed class RecordingJoiner(ObjectStore objects, FfmpegRunner ffmpeg, 
     /// <summary>Name prefix of pieces in which all sound is filled-in silence.</summary>
     public const string Mute = "mute";
 
-    private static readonly TimeSpan _stallTimeout = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan _totalTimeout = TimeSpan.FromHours(6);
+    private const string PartName = "part.ts";
 
-    private static readonly string[] _itsSound = "-map 0:v:0 -map 0:a:0? -c:a copy".Split(' ');
-    private static readonly string[] _silence = [.. LiveArguments.Silence, .. "-map 0:v:0 -map 1:a:0 -c:a aac -shortest".Split(' ')];
-    private static readonly string[] _noSound = ["-map", "0:v:0"];
+    private static readonly MediaSettings _limits = new() { StallTimeoutSeconds = 120, TaskTimeoutSeconds = 6 * 3600 };
 
     public async Task<string> JoinAsync(IReadOnlyList<RecordedPiece> pieces, string folder, CancellationToken ct)
     {
@@ -41,21 +39,13 @@ internal sealed class RecordingJoiner(ObjectStore objects, FfmpegRunner ffmpeg, 
             parts.Add((path, await ProbeAsync(path, folder, ct)));
         }
 
-        var hasAudio = parts.Exists(part => part.Probe.Audio.Any());
+        var needsAudio = !isMute && parts.Exists(part => part.Probe.Audio.Any());
         var offset = 0.0;
         await using FileStream joined = new(source, FileMode.Create, FileAccess.Write);
         foreach (var (path, probe) in parts.Where(part => part.Probe.Video is not null))
         {
-            offset += await AppendAsync(
-                path,
-                offset,
-                isMute ? _noSound
-                    : hasAudio && !probe.Audio.Any() ? _silence
-                    : _itsSound,
-                joined,
-                folder,
-                ct
-            );
+            var remux = LiveArguments.Remux(path, offset, probe.Audio.Any(), needsAudio, PartName);
+            offset += await AppendAsync(path, remux, joined, folder, ct);
             File.Delete(path);
         }
 
@@ -73,38 +63,12 @@ internal sealed class RecordingJoiner(ObjectStore objects, FfmpegRunner ffmpeg, 
     }
 
     /// <returns>The appended duration in seconds.</returns>
-    private async Task<double> AppendAsync(
-        string path,
-        double offset,
-        IEnumerable<string> sound,
-        FileStream joined,
-        string folder,
-        CancellationToken ct
-    )
+    private async Task<double> AppendAsync(string path, IReadOnlyList<string> remux, FileStream joined, string folder, CancellationToken ct)
     {
         var work = FfmpegRunner.CreateWorkDir(folder);
         FfmpegProgress progress = new("out_time_us", 0, 0, null);
-        await ffmpeg.RunAsync(
-            new FfmpegCommand
-            {
-                Arguments =
-                [
-                    .. FfmpegArguments.Quiet,
-                    .. FfmpegArguments.Input("mpegts"),
-                    "-i",
-                    FfmpegArguments.FileUrl(path),
-                    .. sound,
-                    .. $"-c:v copy -muxdelay 0 -muxpreload 0 -output_ts_offset {offset:0.000000} -f mpegts part.ts".Split(' '),
-                ],
-                WorkDir = work,
-                SourcePath = path,
-                StallTimeout = _stallTimeout,
-                TotalTimeout = _totalTimeout,
-                OnLine = progress.Accept,
-            },
-            ct
-        );
-        var part = Path.Combine(work, "part.ts");
+        await ffmpeg.RunAsync(FfmpegCommand.Of(_limits, remux, work, path) with { OnLine = progress.Accept }, ct);
+        var part = Path.Combine(work, PartName);
         var seconds = (await ProbeAsync(part, work, ct)).DurationSeconds;
         await using (var repacked = OutputFile.OpenRead(part))
         {
@@ -128,17 +92,5 @@ internal sealed class RecordingJoiner(ObjectStore objects, FfmpegRunner ffmpeg, 
     }
 
     private Task<IMediaAnalysis> ProbeAsync(string path, string folder, CancellationToken ct) =>
-        SourceProbe.AnalyseAsync(
-            ffmpeg,
-            new FfmpegCommand
-            {
-                Tool = "ffprobe",
-                Arguments = SourceProbe.Arguments(path, "mpegts"),
-                WorkDir = folder,
-                SourcePath = path,
-                StallTimeout = _stallTimeout,
-                TotalTimeout = _stallTimeout,
-            },
-            ct
-        );
+        new SourceProbe(ffmpeg, _limits, folder).ProbeAsync(path, "mpegts", ct);
 }

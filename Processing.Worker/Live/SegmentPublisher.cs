@@ -1,5 +1,7 @@
+using System.Threading.Channels;
 using Lifecycle.Store.Live;
 using Storage.Protocol;
+using VideoPlatform.Media.Live;
 
 namespace Processing.Worker.Live;
 
@@ -23,14 +25,36 @@ internal sealed class SegmentPublisher(
             }
             : null;
 
-    /// <param name="set">One segment for each rendition, in the plan's order, then the audio.</param>
-    /// <param name="index">Index of the set within the generation.</param>
     /// <returns>False if this worker no longer holds the session.</returns>
-    public async Task<bool> PublishAsync(
+    public async Task<bool> PublishAllAsync(
         Generation generation,
         LivePlan plan,
         GenerationStart origin,
-        IReadOnlyList<CutSegment> set,
+        ChannelReader<CutSegment[]> sets,
+        InputRecorder recorder,
+        CancellationToken ct
+    )
+    {
+        var index = 0;
+        await foreach (var set in sets.ReadAllAsync(ct))
+        {
+            await recorder.KeptAsync(ct); // so that the recording has everything that is listed
+            if (!await PublishAsync(generation, plan, origin, set, index++, ct))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    /// <param name="set">One segment for each rendition, in the plan's order, then the audio.</param>
+    /// <param name="index">Index of the set within the generation.</param>
+    private async Task<bool> PublishAsync(
+        Generation generation,
+        LivePlan plan,
+        GenerationStart origin,
+        CutSegment[] set,
         int index,
         CancellationToken ct
     )
@@ -67,7 +91,7 @@ internal sealed class SegmentPublisher(
                         init.Length,
                         Checksum.HexOf(init.Span),
                         segment.Init.Codecs,
-                        rendition is null ? LiveArguments.AudioBandwidth : LiveArguments.Bandwidth(rendition),
+                        rendition is null ? LivePlan.AudioBandwidth : plan.Bandwidth(rendition),
                         rendition?.Width,
                         rendition?.Height,
                         rendition is null ? null : plan.Rate.PerSecond

@@ -47,11 +47,11 @@ public sealed class PlanTask(
 
     private static PlannedWork Work(MediaPlan plan, JobKind kind)
     {
-        var pixels = plan.Video?.Renditions.Max(rendition => (long)rendition.Width * rendition.Height) ?? 0;
+        var slots = plan.Video?.Renditions.Max(each => TranscodeFormats.SlotsOf(each.Encoding.Codec, (long)each.Width * each.Height));
         return new(
             [.. plan.Chunks.Select(chunk => chunk.Cost)],
             plan.NeedsAudioTask ? AudioCostPerSecond * plan.DurationSeconds * plan.Audio.Count : null,
-            TranscodeFormats.SlotsOf(plan.Settings.VideoCodec, pixels),
+            slots ?? 1,
             kind == JobKind.Ingest ? JsonSerializer.Serialize(plan.Source, TaskJson.Default.SourceInfo) : null
         )
         {

@@ -126,14 +126,6 @@ internal static class PlatformCommands
                         "lavfi",
                         "-i",
                         $"sine=440:d={SampleSeconds}",
-                        "-c:v",
-                        "libx264",
-                        "-preset",
-                        "ultrafast",
-                        "-pix_fmt",
-                        "yuv420p",
-                        "-c:a",
-                        "aac",
                         file,
                     ]
                 )

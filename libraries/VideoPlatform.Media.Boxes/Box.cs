@@ -17,6 +17,20 @@ internal readonly record struct Box(string Type, ReadOnlyMemory<byte> Body, int 
     public static string? HandlerType(ReadOnlyMemory<byte>? handler) =>
         handler is { Length: >= 12 } body ? Encoding.Latin1.GetString(body.Span.Slice(8, 4)) : null;
 
+    public static byte[] Write(string type, ReadOnlySpan<byte> body) => [.. Header(type, body.Length), .. body];
+
+    public static byte[] Header(string type, int bodyLength) => [.. Fields((uint)bodyLength + 8), .. Encoding.ASCII.GetBytes(type)];
+
+    public static byte[] Fields(params ReadOnlySpan<uint> values)
+    {
+        var bytes = new byte[4 * values.Length];
+        for (var i = 0; i < values.Length; i++)
+        {
+            BinaryPrimitives.WriteUInt32BigEndian(bytes.AsSpan(4 * i), values[i]);
+        }
+        return bytes;
+    }
+
     /// <summary>Enumerates the boxes of one level.</summary>
     /// <exception cref="InvalidDataException">A box does not fit into the content.</exception>
     public static IEnumerable<Box> Enumerate(ReadOnlyMemory<byte> content)

@@ -2,15 +2,23 @@ using System.Buffers.Binary;
 
 namespace VideoPlatform.Media.Boxes;
 
-/// <summary>Reads a fragmented MP4 file with one track, one fragment at a time. Memory use is bounded by the largest fragment.</summary>
-internal sealed class FragmentReader(Stream stream)
+/// <summary>Reads fragmented MP4, one fragment at a time. Memory use is bounded by the largest fragment.</summary>
+/// <param name="isLive">Whether the stream is an encoder's pipe. An incomplete box ends it, because a killed encoder leaves one.</param>
+internal sealed class FragmentReader(Stream stream, bool isLive = false)
 {
-    /// <summary>A fragment holds at most one segment, which is far smaller than 512 MiB on every rung.</summary>
-    private const long MaxBoxLength = 512L << 20;
+    /// <summary>Far above the peak of any rung. A fragment holds at most one segment, and a live one a fifth of a second.</summary>
+    private long MaxBoxLength => (isLive ? 16L : 512L) << 20;
 
     private const uint NonSync = 0x0001_0000;
 
-    public async Task<TrackInit> ReadInitAsync(CancellationToken ct)
+    /// <summary>The track of the fragment that was read last.</summary>
+    public uint TrackId { get; private set; }
+
+    public async Task<TrackInit> ReadInitAsync(CancellationToken ct) =>
+        TrackInit.Parse(await ReadHeaderAsync(ct) ?? throw new InvalidDataException("The file has no moov box."));
+
+    /// <returns>Everything up to the end of moov, or <see langword="null"/> if the stream ended first.</returns>
+    public async Task<byte[]?> ReadHeaderAsync(CancellationToken ct)
     {
         using var init = new MemoryStream();
         while (await ReadBoxAsync(ct) is { } box)
@@ -18,10 +26,10 @@ internal sealed class FragmentReader(Stream stream)
             init.Write(box.Content.Span);
             if (box.Type == "moov")
             {
-                return TrackInit.Parse(init.ToArray());
+                return init.ToArray();
             }
         }
-        throw new InvalidDataException("The file has no moov box.");
+        return null;
     }
 
     /// <returns>The samples of the next moof and mdat in decode order, or <see langword="null"/> at the end of the file.</returns>
@@ -33,19 +41,17 @@ internal sealed class FragmentReader(Stream stream)
             {
                 continue;
             }
+            TrackId = BinaryPrimitives.ReadUInt32BigEndian(Box.Find(box.Content, "moof/traf/tfhd").Body.Span[4..]);
             var mdat = await ReadBoxAsync(ct);
-            return mdat is { Type: "mdat" }
-                ? Samples(box.Content, mdat.Value.Content)
+            return mdat is { Type: "mdat" } ? Samples(box.Content, mdat.Value.Content)
+                : isLive ? null
                 : throw new InvalidDataException("A moof box is not followed by an mdat box.");
         }
         return null;
     }
 
-    public static uint TrackOf(ReadOnlyMemory<byte> moof) =>
-        BinaryPrimitives.ReadUInt32BigEndian(Box.Find(moof, "moof/traf/tfhd").Body.Span[4..]);
-
     /// <summary>The samples of one moof and its mdat, both with their headers.</summary>
-    public static List<Sample> Samples(ReadOnlyMemory<byte> moof, ReadOnlyMemory<byte> mdat)
+    private static List<Sample> Samples(ReadOnlyMemory<byte> moof, ReadOnlyMemory<byte> mdat)
     {
         var traf = Box.Find(moof, "moof/traf").Body;
         var defaults = Defaults(Box.Find(traf, "tfhd").Body.Span);
@@ -113,18 +119,19 @@ internal sealed class FragmentReader(Stream stream)
     {
         var start = new byte[8];
         var read = await stream.ReadAtLeastAsync(start, start.Length, throwOnEndOfStream: false, ct);
-        if (read == 0)
+        if (read == 0 || (isLive && read < start.Length))
         {
             return null;
         }
-        var header = BoxHeader.Parse(start.AsSpan(0, read), stream.Length - stream.Position + read);
+        var header = BoxHeader.Parse(start.AsSpan(0, read), isLive ? -1 : stream.Length - stream.Position + read);
         if (header.Length > MaxBoxLength)
         {
             throw new InvalidDataException($"Box {header.Type} of {header.Length} bytes is larger than any fragment.");
         }
         var content = new byte[header.Length];
         start.CopyTo(content, 0);
-        await stream.ReadExactlyAsync(content.AsMemory(start.Length), ct);
-        return (header.Type, content);
+        var rest = content.AsMemory(start.Length);
+        read = await stream.ReadAtLeastAsync(rest, rest.Length, throwOnEndOfStream: !isLive, ct);
+        return read < rest.Length ? null : (header.Type, content);
     }
 }

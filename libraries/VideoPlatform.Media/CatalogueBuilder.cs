@@ -18,10 +18,9 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
         VideoRendition WithLimit(VideoRendition rendition) =>
             rendition with
             {
-                PeakBandwidth = VideoEncoders.MaxBandwidth(
-                    plan.Settings,
-                    plan.Video!.Renditions.Single(planned => planned.Name == rendition.Name)
-                ),
+                PeakBandwidth = EncoderProfile
+                    .ForFile(plan.Settings)
+                    .MaxBandwidth(plan.Video!.Renditions.Single(planned => planned.Name == rendition.Name)),
             };
     }
 

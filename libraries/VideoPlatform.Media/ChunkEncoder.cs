@@ -9,9 +9,6 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
     private const int MaxMessageChars = 2000;
     private const long HoleTicks = VideoPlan.Timescale / 2;
 
-    /// <summary>Two such processes together get the CPU share of one other, so they take a second core only if it is idle.</summary>
-    private const int NicenessOfLastHalves = FfmpegSandbox.DefaultNiceness + 3;
-
     /// <inheritdoc cref="AudioEncoder.EncodeAsync"/>
     public async Task<ChunkResult> EncodeAsync(
         MediaPlan plan,
@@ -22,7 +19,8 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         CancellationToken ct
     )
     {
-        var chunk = plan.Chunks[chunkIndex];
+        // A plan of an earlier release can also have its last segment in halves.
+        var chunk = chunkIndex == 0 && plan.HasOpening ? plan.Chunks[0] : plan.Chunks[chunkIndex] with { SecondHalf = null };
         plan = plan.For(chunk);
         var path = source.Path;
         await source.FetchAsync(plan.Layout?.RangesOf(chunk.FirstSegment + chunk.SegmentCount) ?? [(0, source.Bytes)], ct);
@@ -146,7 +144,6 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
             ffmpeg.RunAsync(
                 FfmpegCommand.Of(plan.Settings, arguments, workDirs[i], sourcePath) with
                 {
-                    Niceness = processes.Length > 1 && chunk.Renditions is null ? NicenessOfLastHalves : FfmpegSandbox.DefaultNiceness,
                     OnLine = new FfmpegProgress("frame", (double)chunk.Frames / processes.Length, 0, i == 0 ? progress : null).Accept,
                 },
                 ct
@@ -179,8 +176,8 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         }
 
         EnsureAligned(parts);
-        var tiles = await ImagesAsync(workDirs, ChunkArguments.TilesName, ct);
-        var poster = await ImagesAsync(workDirs, ChunkArguments.PosterName, ct);
+        var tiles = await OutputFile.ReadAsync(Path.Combine(workDirs[0], ChunkArguments.TilesName), ct);
+        var poster = await OutputFile.ReadAsync(Path.Combine(workDirs[0], ChunkArguments.PosterName), ct);
         return new ChunkResult
         {
             Index = chunk.Index,
@@ -196,13 +193,6 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
             Frames = parts[0].Segments.Sum(segment => segment.Samples),
             DecoderMessages = messages.Length > MaxMessageChars ? messages[^MaxMessageChars..] : messages,
         };
-    }
-
-    /// <summary>Joins the JPEG images that the processes wrote under a name.</summary>
-    private static async Task<byte[]> ImagesAsync(List<string> workDirs, string name, CancellationToken ct)
-    {
-        var files = await Task.WhenAll(workDirs.Select(workDir => OutputFile.ReadAsync(Path.Combine(workDir, name), ct)));
-        return [.. files.SelectMany(file => file ?? [])];
     }
 
     /// <summary>Checks that all renditions have the same frames at the same times, as they come from one decode.</summary>

@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Media;
+using VideoPlatform.Media.Encoders;
 
 namespace VideoPlatform.Media;
 
@@ -34,9 +35,7 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
             {
                 Detail = $"{video.Take(1).Sum(FramesOf)} of {plan.Video?.Frames ?? 0} frames",
             },
-            Check("codecs", tracks, track =>
-                track.Codecs.StartsWith(video.Contains(track) ? "avc1." : "mp4a.40.2", StringComparison.Ordinal) ? null : track.Codecs
-            ),
+            Check("codecs", tracks, track => track.Codecs.StartsWith(PlannedCodec(track), StringComparison.Ordinal) ? null : track.Codecs),
             Check("durations", tracks, track => track.Segments.All(part => part.Duration > 0) ? null : "a segment has no duration"),
             Check("track-ends", tracks, TrackEnd),
             SameInit(chunks),
@@ -159,6 +158,11 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
                     + "Give all workers the same ffmpeg, and submit the video again."
         );
     }
+
+    private string PlannedCodec(TrackPart track) =>
+        plan.Video?.Renditions.FirstOrDefault(rendition => rendition.Name == track.Name) is { } planned
+            ? $"{EncoderProfile.Codec(planned.Encoding.Codec).Tag}."
+            : "mp4a.40.2";
 
     private AudioTrackPlan? Audio(TrackPart track) => plan.Audio.FirstOrDefault(audio => audio.Name == track.Name);
 

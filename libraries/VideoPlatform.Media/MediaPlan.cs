@@ -6,8 +6,10 @@ namespace VideoPlatform.Media;
 /// Everything that a version's tasks need to know about the source. They share one plan, so their results join exactly. Serialized with
 /// <see cref="MediaEngineJson"/>.
 /// </summary>
-public sealed record MediaPlan
+public sealed record MediaPlan : IJsonOnDeserialized
 {
+    private VideoPlan? _video;
+
     public required MediaSettings Settings { get; init; }
 
     public required SourceInfo Source { get; init; }
@@ -31,7 +33,11 @@ public sealed record MediaPlan
     public required double DurationSeconds { get; init; }
 
     /// <summary><see langword="null"/> for a source without video.</summary>
-    public VideoPlan? Video { get; init; }
+    public VideoPlan? Video
+    {
+        get => _video;
+        init => _video = value;
+    }
 
     /// <summary>The default track first.</summary>
     public required IReadOnlyList<AudioTrackPlan> Audio { get; init; }
@@ -49,6 +55,15 @@ public sealed record MediaPlan
     /// <summary>Whether the video can be played before the chunks of the whole ladder have begun.</summary>
     [JsonIgnore]
     public bool HasOpening => Chunks is [{ Renditions: not null }, ..];
+
+    /// <summary>Plans of earlier releases have codec and quality only in their settings.</summary>
+    void IJsonOnDeserialized.OnDeserialized()
+    {
+        if (_video is { Renditions: [{ Encoding: null }, ..] and var renditions })
+        {
+            _video = _video with { Renditions = [.. renditions.Select(each => each with { Encoding = Settings.DefaultEncoding })] };
+        }
+    }
 
     /// <summary>Returns the plan with only the renditions that a chunk encodes.</summary>
     internal MediaPlan For(ChunkPlan chunk) =>
@@ -179,7 +194,12 @@ public sealed record OutputColours(string Matrix, string Primaries, string Trans
 
 /// <param name="Name">The rendition's name in the catalogue: <c>720p</c>.</param>
 /// <param name="Level">H.264 level in x264's notation: <c>4.0</c>.</param>
-public sealed record RenditionPlan(string Name, int Width, int Height, int MaxKbps, string Level);
+public sealed record RenditionPlan(string Name, int Width, int Height, int MaxKbps, string Level, VideoEncoding Encoding);
+
+/// <param name="Codec">ffmpeg's name of the encoder.</param>
+/// <param name="Crf">The rate factor, on that encoder's scale.</param>
+/// <param name="Bitrate">Average bit rate in bit/s. It replaces the rate factor.</param>
+public sealed record VideoEncoding(string Codec, string PixelFormat, string Preset, double Crf, long? Bitrate = null);
 
 /// <param name="Start">Time of the first frame, in ticks from the origin.</param>
 /// <param name="Cut">Source time in microseconds between the previous and the first frame. It separates them in any time base.</param>
@@ -210,7 +230,7 @@ public sealed record ChunkPlan(
     /// <summary>Names of the renditions, or <see langword="null"/> for all.</summary>
     public IReadOnlyList<string>? Renditions { get; init; }
 
-    /// <summary>Set if two processes share the chunk's only segment: the first one, or the last (ADR 34).</summary>
+    /// <summary>Set if two processes share the first segment of the opening (ADR 34).</summary>
     public HalfPlan? SecondHalf { get; init; }
 }
 

@@ -237,7 +237,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             Frames = shown.Count,
             MaxFrameGap = shown.MaxGap,
             Picture = picture,
-            Renditions = LadderPlanner.Plan(picture.Width, picture.Height, rate, settings.Ladder),
+            Renditions = LadderPlanner.Plan(picture.Width, picture.Height, rate, settings),
             Segments = SegmentPlanner.Plan(shown, origin, settings.SegmentSeconds),
             EndTicks = end,
             Storyboard = StoryboardPlanner.Plan(VideoPlan.SecondsOf(end), picture, settings),

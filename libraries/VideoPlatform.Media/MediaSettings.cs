@@ -1,3 +1,5 @@
+using VideoPlatform.Media.Encoders;
+
 namespace VideoPlatform.Media;
 
 /// <summary>
@@ -18,7 +20,7 @@ public sealed record MediaSettings
     /// </summary>
     public int OpeningSegments { get; init; }
 
-    /// <summary>ffmpeg's name of the video encoder.</summary>
+    /// <summary>ffmpeg's name of the video encoder of <see cref="DefaultEncoding"/>.</summary>
     public string VideoCodec { get; init; } = "libx264";
 
     /// <summary>Average video bit rate in bit/s, or <see langword="null"/> for constant quality below the rung's maximum rate.</summary>
@@ -41,6 +43,10 @@ public sealed record MediaSettings
 
     /// <summary>x264's constant rate factor. Each rung's maximum rate caps it.</summary>
     public double Crf { get; init; } = 22;
+
+    /// <summary>For rungs without their own. Workers of earlier releases encode every rendition this way.</summary>
+    internal VideoEncoding DefaultEncoding =>
+        new(VideoCodec, "yuv420p", Preset, EncoderProfile.Codec(VideoCodec).CrfLike(Crf), VideoBitrate);
 
     /// <summary>Threads of the decoder and of each encoder. x264 produces other bytes with another number.</summary>
     public int Threads { get; init; } = 1;
@@ -80,7 +86,7 @@ public sealed record MediaSettings
 
 /// <param name="ShortSide">The shorter side of the picture in pixels, so that portrait video gets the same rungs.</param>
 /// <param name="MaxKbps">VBV maximum rate. Adjacent rungs are 1.5-2 times apart.</param>
-public sealed record LadderRung(int ShortSide, int MaxKbps)
+public sealed record LadderRung(int ShortSide, int MaxKbps, VideoEncoding? Encoding = null)
 {
     public static IReadOnlyList<LadderRung> Default { get; } =
     [new(2160, 16_000), new(1440, 9_000), new(1080, 5_000), new(720, 2_800), new(480, 1_500), new(360, 850), new(240, 450)];

@@ -65,15 +65,7 @@ public sealed class StoryboardBuilder(FfmpegRunner ffmpeg)
             $"tile={layout.Columns}x{layout.Rows}:nb_frames={layout.Count}",
             "-frames:v",
             "1",
-            "-c:v",
-            "mjpeg",
-            "-threads",
-            "1",
-            "-q:v",
-            "4",
-            .. FfmpegArguments.BitExact,
-            "-f",
-            "mjpeg",
+            .. EncoderProfile.Jpeg(4),
             OutputName,
         ];
 

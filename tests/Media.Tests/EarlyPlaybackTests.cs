@@ -58,7 +58,7 @@ public sealed class EarlyPlaybackTests
         var (joined, path) = await FirstSegmentAsync(plan, source);
         Assert.Equal([0, 50], await KeyFramesAsync(path));
         Assert.Equal((0, 4 * VideoPlan.Timescale, 100, 3600), (joined.Start, joined.Duration, joined.Samples, joined.MaxGap));
-        Assert.InRange(joined.File.Bytes * 8 / 4, 300_000, VideoEncoders.MaxBandwidth(plan.Settings, plan.Video!.Renditions[0]));
+        Assert.InRange(joined.File.Bytes * 8 / 4, 300_000, EncoderProfile.ForFile(plan.Settings).MaxBandwidth(plan.Video!.Renditions[0]));
 
         var chunk = plan.Chunks[0];
         var unsought = plan with { Chunks = [chunk with { SecondHalf = chunk.SecondHalf! with { SeekSeconds = null } }] };

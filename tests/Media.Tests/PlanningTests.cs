@@ -20,7 +20,7 @@ public sealed class PlanningTests
     [InlineData(1, 1, "1p")]
     public void The_ladder_never_exceeds_the_source(int width, int height, string names)
     {
-        var ladder = LadderPlanner.Plan(width, height, 30, LadderRung.Default);
+        var ladder = LadderPlanner.Plan(width, height, 30, new());
         Assert.Equal(names, string.Join(' ', ladder.Select(rendition => rendition.Name)));
         Assert.All(ladder, rendition =>
         {
@@ -36,7 +36,7 @@ public sealed class PlanningTests
     [InlineData(1280, 720, 30, "3.1")]
     [InlineData(3840, 2160, 60, "5.2")]
     public void The_level_fits_size_and_rate(int width, int height, double rate, string level) =>
-        Assert.Equal(level, LadderPlanner.Plan(width, height, rate, LadderRung.Default)[0].Level);
+        Assert.Equal(level, LadderPlanner.Plan(width, height, rate, new())[0].Level);
 
     private static FrameTimes Frames(double rate, double seconds) =>
         new(

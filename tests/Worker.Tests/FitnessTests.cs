@@ -1,5 +1,4 @@
 using Lifecycle.Store.Workers;
-using Testing.Media;
 using Worker.Tests.Live;
 
 namespace Worker.Tests;

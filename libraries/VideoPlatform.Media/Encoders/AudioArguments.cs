@@ -39,17 +39,10 @@ internal static class AudioArguments
         [
             "-map",
             $"0:{track.StreamIndex}",
-            "-c:a",
-            plan.Settings.AudioCodec,
-            "-b:a",
-            $"{track.Kbps}k",
-            "-threads",
-            "1",
+            .. EncoderProfile.Audio(plan.Settings.AudioCodec, track.Kbps),
             "-af",
             Filters(plan, track) + (seconds is null ? "" : $",atrim=end_sample={(long)(seconds * track.SampleRate)}"),
-            .. IsSegmented(plan)
-                ? ["-profile:a", "aac_low", .. FragmentedMuxer, .. _writtenImmediately]
-                : (string[])[.. FfmpegArguments.OnlyMedia, "-f", "webm"],
+            .. IsSegmented(plan) ? [.. FragmentedMuxer, .. _writtenImmediately] : (string[])[.. FfmpegArguments.OnlyMedia, "-f", "webm"],
             OutputName(plan, track),
         ];
 

@@ -13,44 +13,31 @@ internal static class ChunkArguments
 
     public static string OutputName(RenditionPlan rendition) => $"{rendition.Name}.mp4";
 
-    /// <param name="seekSeconds">Where reading starts, or <see langword="null"/> for the beginning of the file.</param>
-    public static IReadOnlyList<string> Build(MediaPlan plan, ChunkPlan chunk, string sourcePath, double? seekSeconds, bool coversHoles) =>
-        Build(plan, chunk, sourcePath, seekSeconds, coversHoles, isHalf: false);
-
-    /// <summary>Returns the arguments of two processes that encode a half of the chunk's only segment each.</summary>
+    /// <summary>Returns the arguments of two processes that encode a half of the first segment each.</summary>
     public static IReadOnlyList<string>[] Halves(MediaPlan plan, ChunkPlan chunk, HalfPlan half, string sourcePath)
     {
         // For its process, each half is a segment.
-        var (segments, next) = (plan.Video!.Segments, chunk.FirstSegment + 1);
-        var halved = plan with { Video = plan.Video with { Segments = [.. segments.Take(next), half.Frames, .. segments.Skip(next)] } };
+        var segments = plan.Video!.Segments;
+        var halved = plan with { Video = plan.Video with { Segments = [segments[0], half.Frames, .. segments.Skip(1)] } };
         return
         [
-            Half(chunk.FirstSegment, chunk.SeekSeconds, tick => tick < half.Frames.Start),
-            Half(next, half.SeekSeconds, tick => tick >= half.Frames.Start),
+            Build(halved, chunk, sourcePath, chunk.SeekSeconds, coversHoles: false, isHalf: true),
+            Build(halved, chunk with { FirstSegment = 1 }, sourcePath, half.SeekSeconds, coversHoles: false, isHalf: true),
         ];
-
-        IReadOnlyList<string> Half(int segment, double? seekSeconds, Func<long, bool> has)
-        {
-            var part = chunk with
-            {
-                FirstSegment = segment,
-                TileTicks = [.. chunk.TileTicks.Where(has)],
-                PosterTick = chunk.PosterTick is { } poster && has(poster) ? poster : null,
-            };
-            return Build(halved, part, sourcePath, seekSeconds, coversHoles: false, isHalf: true);
-        }
     }
 
-    private static IReadOnlyList<string> Build(
+    /// <param name="seekSeconds">Where reading starts, or <see langword="null"/> for the beginning of the file.</param>
+    public static IReadOnlyList<string> Build(
         MediaPlan plan,
         ChunkPlan chunk,
         string sourcePath,
         double? seekSeconds,
         bool coversHoles,
-        bool isHalf
+        bool isHalf = false
     )
     {
         var video = plan.Video!;
+        var profile = EncoderProfile.ForFile(plan.Settings) with { IsHalf = isHalf };
         var threads = $"{plan.Settings.Threads}";
         return
         [
@@ -67,47 +54,26 @@ internal static class ChunkArguments
             FfmpegArguments.FileUrl(sourcePath),
             "-filter_complex",
             FilterGraph.Build(plan, chunk, coversHoles),
-            .. video.Renditions.SelectMany((rendition, i) => Rendition(plan, chunk, rendition, i, coversHoles, isHalf)),
-            .. chunk.TileTicks.Count > 0 ? Image(FilterGraph.TilesLabel, TilesName, "5", video.Picture) : [],
-            .. chunk.PosterTick is not null ? Image(FilterGraph.PosterLabel, PosterName, "3", video.Picture) : [],
+            .. video.Renditions.SelectMany(Rendition),
+            .. chunk.TileTicks.Count > 0 ? Image(FilterGraph.TilesLabel, TilesName, 5, video.Picture) : [],
+            .. chunk.PosterTick is not null ? Image(FilterGraph.PosterLabel, PosterName, 3, video.Picture) : [],
         ];
-    }
 
-    private static IEnumerable<string> Rendition(
-        MediaPlan plan,
-        ChunkPlan chunk,
-        RenditionPlan rendition,
-        int index,
-        bool coversHoles,
-        bool isHalf
-    )
-    {
-        var colours = plan.Video!.Picture.Colours;
-        return
-        [
-            "-map",
-            $"[{FilterGraph.RenditionLabel(index)}]",
-            "-pix_fmt",
-            "yuv420p",
-            .. VideoEncoders.Arguments(plan.Settings, rendition, plan.Video.FrameRate, isHalf),
-            .. ForcedKeyFrames(plan, chunk, coversHoles),
-            "-colorspace",
-            colours.Matrix,
-            "-color_primaries",
-            colours.Primaries,
-            "-color_trc",
-            colours.Transfer,
-            "-color_range",
-            "tv",
-            "-fps_mode",
-            Mode(plan.Video.Picture),
-            "-enc_time_base",
-            $"1/{VideoPlan.Timescale}",
-            "-video_track_timescale",
-            $"{VideoPlan.Timescale}",
-            .. Muxer,
-            OutputName(rendition),
-        ];
+        IEnumerable<string> Rendition(RenditionPlan rendition, int index) =>
+            [
+                "-map",
+                $"[{FilterGraph.RenditionLabel(index)}]",
+                .. profile.Video(rendition, video.FrameRate, video.Picture.Colours),
+                .. ForcedKeyFrames(plan, chunk, coversHoles),
+                "-fps_mode",
+                Mode(video.Picture),
+                "-enc_time_base",
+                $"1/{VideoPlan.Timescale}",
+                "-video_track_timescale",
+                $"{VideoPlan.Timescale}",
+                .. Muxer,
+                OutputName(rendition),
+            ];
     }
 
     /// <summary>Forces a key frame at each segment. The encoder makes no others, so each segment is one fragment.</summary>
@@ -144,21 +110,6 @@ internal static class ChunkArguments
     /// </summary>
     private static string Mode(PictureFormat picture) => picture is { ChangesSize: true, DropRepeated: true } ? "vfr" : "passthrough";
 
-    private static string[] Image(string label, string name, string quality, PictureFormat picture) =>
-        [
-            "-map",
-            $"[{label}]",
-            "-c:v",
-            "mjpeg",
-            "-threads",
-            "1",
-            "-q:v",
-            quality,
-            "-fps_mode",
-            Mode(picture),
-            .. FfmpegArguments.BitExact,
-            "-f",
-            "mjpeg",
-            name,
-        ];
+    private static string[] Image(string label, string name, int quality, PictureFormat picture) =>
+        ["-map", $"[{label}]", "-fps_mode", Mode(picture), .. EncoderProfile.Jpeg(quality), name];
 }

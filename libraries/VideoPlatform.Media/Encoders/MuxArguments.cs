@@ -2,7 +2,7 @@ using VideoPlatform.Media.Ffmpeg;
 
 namespace VideoPlatform.Media.Encoders;
 
-/// <summary>Muxes finished tracks into one file, or into a playlist and its media file.</summary>
+/// <summary>Muxes finished tracks into one file, a playlist and its media file, or chunks for the chunk store.</summary>
 internal static class MuxArguments
 {
     public const string VideoInput = "video.mp4";
@@ -16,6 +16,12 @@ internal static class MuxArguments
 
     /// <summary>Key frames are one segment apart, so half a segment's length cuts at each.</summary>
     private const double CutAfterShare = 0.5;
+
+    /// <summary>A time after the end of every video. The muxer requires at least one.</summary>
+    private const string Never = "1000000";
+
+    /// <summary>A last piece of audio shorter than this fraction of a chunk joins the chunk before it.</summary>
+    private const double MinLastPart = 1.0 / 6;
 
     public static string AudioInput(MediaPlan plan, int track) => $"audio-{track}.{(AudioArguments.IsSegmented(plan) ? "mp4" : "webm")}";
 
@@ -38,6 +44,21 @@ internal static class MuxArguments
         var audio = plan.Audio.Take(format == "hls" ? 1 : plan.Audio.Count).ToList(); // a single playlist has one audio track
         return
         [
+            .. Copy(plan, audio),
+            .. audio.SelectMany(
+                (track, i) =>
+                    (string[])[$"-metadata:s:a:{i}", $"title={track.Label}", $"-disposition:a:{i}", track.IsDefault ? "default" : "0"]
+            ),
+            .. Container(plan, format),
+        ];
+    }
+
+    /// <summary>Adds the base URL to the initialization segment's name. ffmpeg's muxer adds it only to the names of the segments.</summary>
+    public static string FixPlaylist(string playlist) =>
+        playlist.Replace($"URI=\"{PlaylistMedia}\"", $"URI=\"{PlaylistBase}{PlaylistMedia}\"");
+
+    private static IEnumerable<string> Copy(MediaPlan plan, List<AudioTrackPlan> audio) =>
+        [
             .. FfmpegArguments.Quiet,
             "-copyts", // otherwise each input would begin at its own first frame
             .. plan.Video is null ? [] : Input("mov", VideoInput),
@@ -51,19 +72,9 @@ internal static class MuxArguments
             "-c",
             "copy",
             .. FfmpegArguments.OnlyMedia,
-            .. audio.SelectMany(
-                (track, i) =>
-                    (string[])[$"-metadata:s:a:{i}", $"title={track.Label}", $"-disposition:a:{i}", track.IsDefault ? "default" : "0"]
-            ),
-            .. Container(plan, format),
         ];
-    }
 
-    /// <summary>Adds the base URL to the initialization segment's name. ffmpeg's muxer adds it only to the names of the segments.</summary>
-    public static string FixPlaylist(string playlist) =>
-        playlist.Replace($"URI=\"{PlaylistMedia}\"", $"URI=\"{PlaylistBase}{PlaylistMedia}\"");
-
-    public static IEnumerable<string> Input(string demuxer, string name) =>
+    private static IEnumerable<string> Input(string demuxer, string name) =>
         ["-protocol_whitelist", "file", "-f", demuxer, "-i", FfmpegArguments.FileUrl(name)];
 
     private static string[] Container(MediaPlan plan, string format) =>
@@ -91,4 +102,28 @@ internal static class MuxArguments
                 Playlist,
             ],
         };
+
+    public static IReadOnlyList<string> Chunks(MediaPlan plan, double seconds, string names) =>
+        [
+            .. Copy(plan, [.. plan.Audio.Take(1)]),
+            "-f",
+            "segment",
+            "-segment_times",
+            string.Join(',', Cuts(plan, seconds).Append(Never)),
+            "-reset_timestamps",
+            "0",
+            "-segment_format",
+            "mp4",
+            // frag_discont: decode times are those of the stream, not of the file. No edit list, because a player would shift by it.
+            "-segment_format_options",
+            "movflags=+frag_keyframe+empty_moov+default_base_moof+frag_discont+skip_trailer:use_editlist=0:"
+                + "avoid_negative_ts=disabled:fflags=+bitexact",
+            names,
+        ];
+
+    /// <summary>The cuts in seconds: the start of each segment but the first, or at even distances if there is no video.</summary>
+    private static IEnumerable<string> Cuts(MediaPlan plan, double seconds) =>
+        plan.Video is { } video
+            ? video.Segments.Skip(1).Select(segment => OutputClock.Seconds(segment.Cut - (plan.OriginTicks * 100 / 9)))
+            : Enumerable.Range(1, (int)Math.Max(0, (plan.DurationSeconds / seconds) - MinLastPart)).Select(i => $"{i * seconds}");
 }

@@ -1,4 +1,3 @@
-using Lifecycle.Contracts.Jobs;
 using VideoPlatform.Media.Encoders;
 
 namespace VideoPlatform.Media.Planning;
@@ -17,9 +16,6 @@ internal static class ChunkPlanner
 
     /// <summary>Fewer frames are encoded in the time that a second process needs to start.</summary>
     private const int MinHalvedFrames = 24;
-
-    /// <summary>A last chunk of this cost takes a second or more, so that a second process gains more than its start costs.</summary>
-    private const double MinHalvedCost = 100;
 
     /// <summary>The opening has the smallest rendition that is still good to watch.</summary>
     private const int MinOpeningShortSide = 360;
@@ -49,7 +45,8 @@ internal static class ChunkPlanner
         MediaSettings settings
     )
     {
-        var chunkSegments = VideoEncoders.ForcesKeyFrames(settings.VideoCodec) ? settings.ChunkSegments : 1;
+        var forcesKeyFrames = video.Renditions.All(each => EncoderProfile.Codec(each.Encoding.Codec).ForcesKeyFrames);
+        var chunkSegments = forcesKeyFrames ? settings.ChunkSegments : 1;
         var chunks = new List<ChunkPlan>();
         var grouped = Math.Max(0, video.Segments.Count - SingleSegments);
         var tiles = TileFrames(video.Storyboard, frames, originTicks);
@@ -57,13 +54,11 @@ internal static class ChunkPlanner
         var first = video.Renditions.LastOrDefault(each => Math.Min(each.Width, each.Height) >= MinOpeningShortSide) ?? video.Renditions[0];
         AddUntil(opening, isOpening: true);
         AddUntil(video.Segments.Count, isOpening: false);
-        if (opening > 0)
+        if (opening > 0 && chunks[0] is { SegmentCount: 1, Frames: >= MinHalvedFrames } halved)
         {
-            Halve(chunks[0]);
-        }
-        if (ChunkToEndWith(chunks, video, settings) is { } last)
-        {
-            Halve(last);
+            var middle = halved.Frames / 2;
+            SegmentPlan half = new(frames.Ticks[middle] - originTicks, frames.CutBefore(middle), halved.Frames - middle);
+            chunks[0] = halved with { SecondHalf = new(half, SeekFor(middle)) };
         }
         return chunks;
 
@@ -110,16 +105,6 @@ internal static class ChunkPlanner
             }
         }
 
-        void Halve(ChunkPlan chunk)
-        {
-            if (chunk is { SegmentCount: 1, Frames: >= MinHalvedFrames })
-            {
-                var middle = video.Segments.Take(chunk.FirstSegment).Sum(segment => segment.Frames) + (chunk.Frames / 2);
-                SegmentPlan half = new(frames.Ticks[middle] - originTicks, frames.CutBefore(middle), chunk.Frames - (chunk.Frames / 2));
-                chunks[chunk.Index] = chunk with { SecondHalf = new(half, SeekFor(middle)) };
-            }
-        }
-
         // With the margin, a chunk that begins at a key frame would decode the whole group of pictures before it.
         double? SeekFor(int frame)
         {
@@ -133,17 +118,6 @@ internal static class ChunkPlanner
             seconds > Math.Max(startSeconds + SeekMarginSeconds, VideoPlan.SecondsOf(frames.First))
                 ? Math.Round(seconds - startSeconds, 3)
                 : null;
-    }
-
-    /// <summary>
-    /// Returns the chunk whose halves can use the core that becomes idle at the end: the last one, unless it is only a short remainder.
-    /// Large pictures and other encoders already take several slots, and a requested average rate needs time to settle.
-    /// </summary>
-    private static ChunkPlan? ChunkToEndWith(List<ChunkPlan> chunks, VideoPlan video, MediaSettings settings)
-    {
-        var last = chunks is [.., var before, var remainder] && remainder.Cost < before.Cost / 2 ? before : chunks[^1];
-        var slots = TranscodeFormats.SlotsOf(settings.VideoCodec, PixelsOf(video.Renditions.Take(1)));
-        return slots == 1 && settings.VideoBitrate is null && last.Cost >= MinHalvedCost ? last : null;
     }
 
     /// <summary>Returns how many segments one rendition gets before the others. A single rendition needs no head start.</summary>

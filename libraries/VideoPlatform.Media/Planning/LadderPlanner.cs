@@ -1,3 +1,5 @@
+using VideoPlatform.Media.Encoders;
+
 namespace VideoPlatform.Media.Planning;
 
 /// <summary>Chooses the renditions by the shorter side: none larger than the source, and at least one.</summary>
@@ -28,34 +30,44 @@ internal static class LadderPlanner
         ("6.2", 16_711_680, 139_264),
     ];
 
-    public static IReadOnlyList<RenditionPlan> Plan(int width, int height, double frameRate, IReadOnlyList<LadderRung> ladder)
+    /// <summary>Each codec has a ladder of its own. All but the default one have their codec in their names: <c>720p-hvc1</c>.</summary>
+    public static IReadOnlyList<RenditionPlan> Plan(int width, int height, double frameRate, MediaSettings settings) =>
+        [
+            .. settings
+                .Ladder.DefaultIfEmpty(LadderRung.Default[^1])
+                .GroupBy(rung => rung.Encoding?.Codec ?? settings.VideoCodec, StringComparer.Ordinal)
+                .SelectMany(ladder => Rungs(Math.Min(width, height), [.. ladder]))
+                .OrderByDescending(rung => rung.ShortSide)
+                .Select(rung => Rendition(width, height, frameRate, rung, settings.DefaultEncoding))
+                .DistinctBy(rendition => (rendition.Width, rendition.Height, rendition.Encoding.Codec)),
+        ];
+
+    private static List<LadderRung> Rungs(int shortSide, IReadOnlyList<LadderRung> ladder)
     {
-        var shortSide = Math.Min(width, height);
         var rungs = ladder.Where(rung => rung.ShortSide <= shortSide).OrderByDescending(rung => rung.ShortSide).ToList();
         if (rungs.Count == 0)
         {
-            rungs.Add(Own(shortSide, ladder.MinBy(rung => rung.ShortSide) ?? LadderRung.Default[^1]));
+            rungs.Add(Own(shortSide, ladder.MinBy(rung => rung.ShortSide)!));
         }
         else if (shortSide >= rungs[0].ShortSide * OwnRungFactor && ladder.Any(rung => rung.ShortSide > shortSide))
         {
             rungs.Insert(0, Own(shortSide, rungs[0]));
         }
 
-        return
-        [
-            .. rungs.Select(rung => Rendition(width, height, frameRate, rung)).DistinctBy(rendition => (rendition.Width, rendition.Height)),
-        ];
+        return rungs;
     }
 
     /// <summary>Returns a rung of the source's size, with a bit rate derived from a known rung's.</summary>
     private static LadderRung Own(int shortSide, LadderRung known) =>
-        new(shortSide, Math.Max(100, (int)(known.MaxKbps * Math.Pow((double)shortSide / known.ShortSide, 1.5))));
+        new(shortSide, Math.Max(100, (int)(known.MaxKbps * Math.Pow((double)shortSide / known.ShortSide, 1.5))), known.Encoding);
 
-    private static RenditionPlan Rendition(int width, int height, double frameRate, LadderRung rung)
+    private static RenditionPlan Rendition(int width, int height, double frameRate, LadderRung rung, VideoEncoding byDefault)
     {
         var scale = Math.Min(Math.Min(1, (double)rung.ShortSide / Math.Min(width, height)), (double)MaxLongSide / Math.Max(width, height));
         var (w, h) = (Even(width * scale, width), Even(height * scale, height));
-        return new RenditionPlan($"{rung.ShortSide}p", w, h, rung.MaxKbps, Level(w, h, frameRate));
+        var encoding = rung.Encoding ?? byDefault;
+        var suffix = encoding.Codec == byDefault.Codec ? "" : $"-{EncoderProfile.Codec(encoding.Codec).Tag}";
+        return new RenditionPlan($"{rung.ShortSide}p{suffix}", w, h, rung.MaxKbps, Level(w, h, frameRate), encoding);
     }
 
     /// <summary>Rounds to an even number, because 4:2:0 halves the colour planes. Never exceeds the source.</summary>

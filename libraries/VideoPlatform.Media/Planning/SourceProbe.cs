@@ -9,7 +9,7 @@ namespace VideoPlatform.Media.Planning;
 /// Probes a file with ffprobe: in the sandbox, with only the file protocol and with demuxers that open no second file. FFMpegCore parses
 /// the result.
 /// </summary>
-internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, string workDir)
+internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, string workDir, int niceness = FfmpegSandbox.DefaultNiceness)
 {
     /// <summary>Far more than the streams, tags and side data of any legitimate file, and enough for about 50,000 packets.</summary>
     private const int MaxOutputChars = 8 << 20;
@@ -42,8 +42,9 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
         return probe;
     }
 
-    public Task<IMediaAnalysis> ProbeAsync(string path, string? demuxer, CancellationToken ct) =>
-        AnalyseAsync(ffmpeg, CommandOf(path, Arguments(path, demuxer)), ct);
+    /// <exception cref="MediaUnusableException">FFMpegCore cannot parse the output, or ffprobe ran out of memory.</exception>
+    public async Task<IMediaAnalysis> ProbeAsync(string path, string? demuxer, CancellationToken ct) =>
+        Parse(await PrintAsync(CommandOf(path, Arguments(path, demuxer)), ct));
 
     /// <summary>Like <see cref="ProbeUploadAsync"/>, for a file that <see cref="ContentSniffer"/> has checked.</summary>
     /// <param name="intervals">The packets to report, as for ffprobe's <c>-read_intervals</c>.</param>
@@ -55,7 +56,7 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
     )
     {
         var command = CommandOf(path, ["-read_intervals", intervals, "-show_entries", ProbedPacket.Entries, .. Arguments(path, null)]);
-        var json = await PrintAsync(ffmpeg, command, ct);
+        var json = await PrintAsync(command, ct);
         var probe = Parse(json);
         Check(probe);
         return (probe, JsonSerializer.Deserialize(json, ProbeJson.Default.ProbedPackets)!.Packets ?? []);
@@ -65,6 +66,7 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
         FfmpegCommand.Of(settings, arguments, workDir, path) with
         {
             Tool = "ffprobe",
+            Niceness = niceness,
             TotalTimeout = TimeSpan.FromSeconds(settings.StallTimeoutSeconds),
         };
 
@@ -104,12 +106,7 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
             ct
         );
 
-    /// <param name="command">An ffprobe command that prints <see cref="Entries"/>.</param>
-    /// <exception cref="MediaUnusableException">FFMpegCore cannot parse the output, or ffprobe ran out of memory.</exception>
-    public static async Task<IMediaAnalysis> AnalyseAsync(FfmpegRunner ffmpeg, FfmpegCommand command, CancellationToken ct) =>
-        Parse(await PrintAsync(ffmpeg, command, ct));
-
-    private static async Task<string> PrintAsync(FfmpegRunner ffmpeg, FfmpegCommand command, CancellationToken ct)
+    private async Task<string> PrintAsync(FfmpegCommand command, CancellationToken ct)
     {
         var json = new StringBuilder();
         try

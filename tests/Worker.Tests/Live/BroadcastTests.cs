@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Storage;
-using Testing.Media;
 
 namespace Worker.Tests.Live;
 

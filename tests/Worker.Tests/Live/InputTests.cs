@@ -2,9 +2,8 @@ using System.Globalization;
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Processing.Worker.Live;
-using Testing.Media;
 using VideoPlatform.Media.Ffmpeg;
+using VideoPlatform.Media.Live;
 
 namespace Worker.Tests.Live;
 

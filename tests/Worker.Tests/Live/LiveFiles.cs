@@ -1,6 +1,5 @@
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
-using Testing.Media;
 
 namespace Worker.Tests.Live;
 

@@ -1,5 +1,3 @@
-using Testing.Media;
-
 namespace Worker.Tests.Live;
 
 /// <summary>Tests a worker with one slot that is encoding a video when a broadcast begins.</summary>

@@ -2,7 +2,6 @@ using System.Globalization;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
 using Processing.Worker.Live;
-using Testing.Media;
 
 namespace Worker.Tests.Live;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using Lifecycle.Store.Objects;
-using Testing.Media;
 
 namespace Worker.Tests.Live;
 

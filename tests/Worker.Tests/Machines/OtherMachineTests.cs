@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
-using Testing.Media;
 using VideoPlatform.Portability;
 
 namespace Worker.Tests.Machines;

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Videos;
-using Testing.Media;
 using VideoPlatform.Data;
 using Worker.Tests.Live;
 

@@ -1,4 +1,3 @@
-using Testing.Media;
 using VideoPlatform.Data;
 using Worker.Tests.Live;
 

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Testing.Media;
 using Worker.Tests.Live;
 
 namespace Worker.Tests.Transcoding;

@@ -1,0 +1,67 @@
+using FFMpegCore;
+using VideoPlatform.Media.Ffmpeg;
+using VideoPlatform.Media.Planning;
+
+namespace VideoPlatform.Media.Live;
+
+/// <summary>Probes the beginning of an input with ffprobe. The bytes read are kept for the encoder.</summary>
+internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
+{
+    private const int MaxBytes = 8 << 20;
+
+    /// <summary>Enough pictures to find their rate.</summary>
+    private static readonly TimeSpan _first = TimeSpan.FromMilliseconds(700);
+
+    /// <summary>Parameter sets come with each key frame at the latest.</summary>
+    private static readonly TimeSpan _most = TimeSpan.FromSeconds(8);
+
+    private static readonly MediaSettings _limits = new() { StallTimeoutSeconds = 5 };
+
+    /// <param name="folder">For the probed file. ffprobe's user must have access.</param>
+    public async Task<IMediaAnalysis> ProbeAsync(EncoderQueue input, string folder, CancellationToken ct)
+    {
+        var path = Path.Combine(folder, "probe.ts");
+        await using FileStream file = new(path, FileMode.Create, FileAccess.Write, FileShare.Read);
+        List<byte[]> read = [];
+        var begun = time.GetTimestamp();
+        for (var until = _first; ; until += _first)
+        {
+            var isWhole = false;
+            while (!isWhole && time.GetElapsedTime(begun) < until)
+            {
+                if (file.Length < MaxBytes && await input.NextAsync(ct) is { } bytes)
+                {
+                    read.Add(bytes);
+                    await file.WriteAsync(bytes, ct);
+                }
+                else
+                {
+                    isWhole = true; // no more input can be read
+                }
+            }
+
+            await file.FlushAsync(ct);
+            if (await AskAsync(path, folder, ct) is { Video: not null } probe)
+            {
+                input.PutBack(read);
+                return probe;
+            }
+            if (isWhole || until >= _most)
+            {
+                throw new InputRefusedException("The input has no video that can be decoded. Set the encoder to H.264.");
+            }
+        }
+    }
+
+    private async Task<IMediaAnalysis?> AskAsync(string path, string folder, CancellationToken ct)
+    {
+        try
+        {
+            return await new SourceProbe(ffmpeg, _limits, folder, niceness: 0).ProbeAsync(path, "mpegts", ct);
+        }
+        catch (MediaFailureException failure) when (failure.Failure.Category is not FailureCategory.Storage)
+        {
+            return null;
+        }
+    }
+}

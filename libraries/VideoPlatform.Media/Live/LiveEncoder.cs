@@ -1,0 +1,57 @@
+using System.Threading.Channels;
+using VideoPlatform.Media.Encoders;
+using VideoPlatform.Media.Ffmpeg;
+
+namespace VideoPlatform.Media.Live;
+
+/// <summary>Feeds a generation's bytes to ffmpeg, whose output goes to <see cref="SegmentCutter"/>.</summary>
+internal sealed class LiveEncoder(FfmpegRunner ffmpeg, LivePlan plan, string workDir, TimeSpan atMost, EncoderProgress progress)
+{
+    /// <summary>The end of ffmpeg's error messages, once it has exited.</summary>
+    public string? Messages { get; private set; }
+
+    /// <param name="sets">Receives the segments, and then the end or the failure. This method does not throw.</param>
+    public async Task RunAsync(EncoderQueue input, long originMilliseconds, ChannelWriter<CutSegment[]> sets, CancellationToken ct)
+    {
+        try
+        {
+            await ColourFilters.PrepareAsync(plan.Picture, workDir, ct);
+            FfmpegPipeCommand command = new()
+            {
+                Arguments = LiveArguments.Encoder(plan, LiveArguments.Input("pipe:0", "pipe"), "pipe:1"),
+                WorkDir = workDir,
+                AtMost = atMost,
+            };
+            await using var process = await ffmpeg.StartAsync(command, ct);
+            using var stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
+            var feeding = FeedAsync(input, process.Input, stop.Token);
+            try
+            {
+                await SegmentCutter.CutAsync(process.Output, plan, originMilliseconds, sets, progress, ct);
+                (var code, Messages) = await process.ExitAsync(ct);
+                sets.Complete(code == 0 ? null : new IOException($"The encoder ended with code {code}. {Messages}"));
+            }
+            finally
+            {
+                await stop.CancelAsync();
+                await feeding.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // the exit code says why the pipe was closed
+            }
+        }
+        catch (Exception exception)
+        {
+            var isUnreadable = exception is IndexOutOfRangeException or ArgumentOutOfRangeException or OverflowException;
+            sets.TryComplete(isUnreadable ? new InvalidDataException("The encoder's output cannot be read.", exception) : exception);
+        }
+    }
+
+    private static async Task FeedAsync(EncoderQueue input, Stream pipe, CancellationToken ct)
+    {
+        while (await input.NextAsync(ct) is { } bytes)
+        {
+            await pipe.WriteAsync(bytes, ct);
+            await pipe.FlushAsync(ct);
+        }
+
+        pipe.Close();
+    }
+}
