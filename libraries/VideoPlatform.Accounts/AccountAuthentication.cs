@@ -42,7 +42,7 @@ public sealed class AccountAuthentication(
             return AuthenticateResult.NoResult();
         }
 
-        var login = Request.BearerCredential() is { } token ? credentials.Read(token)?.Sid : null;
+        var login = Request.BearerCredential() is { } token ? (await credentials.ReadAsync(token))?.Sid : null;
         var user =
             login is { } id ? await logins.FindUserAsync(id, Context.RequestAborted)
             : authorization.Length == 0 ? await OfApiKeyAsync(apiKey)

@@ -6,6 +6,8 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Lifecycle.Store.Accounts;
 using Microsoft.Extensions.Options;
+using Microsoft.IdentityModel.JsonWebTokens;
+using Microsoft.IdentityModel.Tokens;
 
 namespace VideoPlatform.Accounts;
 
@@ -26,10 +28,12 @@ public sealed class Credentials(IOptions<AccountOptions> options, TimeProvider t
 {
     private const string KeyPrefix = "vpk";
 
-    /// <summary>{"alg":"HS256","typ":"JWT"}. Compared as a whole, so that a token cannot choose its own algorithm.</summary>
-    private const string Header = "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9";
+    /// <summary>{"alg":"HS256","typ":"JWT"}. Earlier releases accept no other header, so the keys must have no id.</summary>
+    private const string Header = "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.";
 
-    private readonly byte[][] _tokenKeys = options.Value.KeysFor("token");
+    private static readonly JsonWebTokenHandler _tokens = new() { MaximumTokenSizeInBytes = 1024 };
+
+    private readonly SecurityKey[] _tokenKeys = [.. options.Value.KeysFor("token").Select(key => new SymmetricSecurityKey(key))];
     private readonly byte[][] _apiKeyKeys = options.Value.KeysFor("api-key");
     private readonly byte[] _clientKey = options.Value.KeysFor("client")[0];
 
@@ -46,8 +50,8 @@ public sealed class Credentials(IOptions<AccountOptions> options, TimeProvider t
             now.ToUnixTimeSeconds(),
             (now + TokenLife).ToUnixTimeSeconds()
         );
-        var signed = $"{Header}.{Base64Url.EncodeToString(JsonSerializer.SerializeToUtf8Bytes(claims, TokenJson.Default.TokenClaims))}";
-        return $"{signed}.{Sign(_tokenKeys[0], signed)}";
+        SigningCredentials key = new(_tokenKeys[0], SecurityAlgorithms.HmacSha256);
+        return _tokens.CreateToken(JsonSerializer.Serialize(claims, TokenJson.Default.TokenClaims), key);
     }
 
     /// <summary>Derives an identifier for a client without an account, so that its address is not stored.</summary>
@@ -55,21 +59,31 @@ public sealed class Credentials(IOptions<AccountOptions> options, TimeProvider t
         $"client {Convert.ToHexStringLower(HMACSHA256.HashData(_clientKey, Encoding.UTF8.GetBytes(client)).AsSpan(0, 12))}";
 
     /// <returns>Null if the signature is invalid or the token has expired.</returns>
-    public TokenClaims? Read(string token)
+    public async Task<TokenClaims?> ReadAsync(string token)
     {
-        if (token.Split('.') is not [Header, var payload, var signature] || !IsSigned(_tokenKeys, $"{Header}.{payload}", signature))
+        TokenValidationParameters rules = new()
+        {
+            IssuerSigningKeys = _tokenKeys,
+            ValidAlgorithms = [SecurityAlgorithms.HmacSha256],
+            LifetimeValidator = (_, expires, _, _) => expires > time.GetUtcNow().UtcDateTime,
+#pragma warning disable CA5404 // the keys sign nothing else, and issued tokens have neither claim
+            ValidateIssuer = false,
+            ValidateAudience = false,
+#pragma warning restore CA5404
+        };
+        if (
+            !token.StartsWith(Header, StringComparison.Ordinal)
+            || await _tokens.ValidateTokenAsync(token, rules) is not { IsValid: true, SecurityToken: JsonWebToken valid }
+            || valid.EncodedSignature is not { Length: 43 } signature // 32 bytes have one spelling: no padding, no spaces
+            || !Base64Url.IsValid(signature)
+        )
         {
             return null;
         }
 
-        // The signature is valid, so the payload can be trusted.
-        var claims = JsonSerializer.Deserialize(Base64Url.DecodeFromChars(payload), TokenJson.Default.TokenClaims)!;
-        if (claims.Sid == Guid.Empty)
-        {
-            claims = claims with { Sid = Guid.Parse(claims.Sub) }; // a token of the first release: see 030_first_logins.sql
-        }
-
-        return claims.Exp > time.GetUtcNow().ToUnixTimeSeconds() ? claims : null;
+        // A token of the first release names no login: see 030_first_logins.sql.
+        var claims = JsonSerializer.Deserialize(Base64Url.DecodeFromChars(valid.EncodedPayload), TokenJson.Default.TokenClaims)!;
+        return claims.Sid == Guid.Empty ? claims with { Sid = Guid.Parse(claims.Sub) } : claims;
     }
 
     /// <summary>The account's default key. It stays the same until its version is raised.</summary>

@@ -12,13 +12,13 @@ public sealed class CredentialTests
     private static readonly User _user = new(Guid.CreateVersion7(), "a@example.com", Role.User, 1);
 
     [Fact]
-    public void A_token_holds_for_its_time_and_only_as_it_was_signed()
+    public async Task A_token_holds_for_its_time_and_only_as_it_was_signed()
     {
         Clock clock = new();
         var credentials = Make(clock);
         var login = Guid.NewGuid();
         var token = credentials.TokenFor(_user, login);
-        Assert.Equal((_user.Id.ToString(), login), (credentials.Read(token)!.Sub, credentials.Read(token)!.Sid));
+        Assert.Equal((_user.Id.ToString(), login), ((await credentials.ReadAsync(token))!.Sub, (await credentials.ReadAsync(token))!.Sid));
 
         var parts = token.Split('.');
         var admin = Base64Url.EncodeToString(
@@ -27,7 +27,7 @@ public sealed class CredentialTests
             )
         );
         var unsigned = Base64Url.EncodeToString("""{"alg":"none","typ":"JWT"}"""u8);
-        Assert.All(
+        await Assert.AllAsync(
             (string[])
                 [
                     "",
@@ -38,15 +38,37 @@ public sealed class CredentialTests
                     $"{token}.",
                     token[..^1],
                     $"{token}A",
+                    $"{token}=",
+                    $"{token} ",
+                    $"{token}.a.b",
+                    $"{token[..^1]}{(char)(token[^1] + 1)}",
                 ],
-            forged => Assert.Null(credentials.Read(forged))
+            async forged => Assert.Null(await credentials.ReadAsync(forged))
         );
-        Assert.Null(Make(clock, "another secret, as long as it has to be").Read(token));
+        Assert.Null(await Make(clock, "another secret, as long as it has to be").ReadAsync(token));
 
         clock.Now += TimeSpan.FromMinutes(59);
-        Assert.NotNull(credentials.Read(token));
+        Assert.NotNull(await credentials.ReadAsync(token));
         clock.Now += TimeSpan.FromMinutes(1);
-        Assert.Null(credentials.Read(token));
+        Assert.Null(await credentials.ReadAsync(token));
+    }
+
+    /// <summary>New tokens are byte for byte those of 09ba5978, so its replicas accept them during an upgrade.</summary>
+    [Fact]
+    public async Task Tokens_in_the_formats_of_both_releases_are_valid()
+    {
+        const string First =
+            "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.eyJzdWIiOiIwMTk0NzIwZS04YzEwLTdiNWUtOWQzYS0yZjZiMWMwZTRhNzEiLCJyb2xlIjoiVXNlciIsIml"
+            + "hdCI6MTc2NzIyNTYwMCwiZXhwIjoxNzY3MjI5MjAwfQ.EL7oxJ88yBzpQ9BvNc5neHb11WWwCRYbF_Pma9swUPM";
+        const string Second =
+            "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.eyJzdWIiOiIwMTk0NzIwZS04YzEwLTdiNWUtOWQzYS0yZjZiMWMwZTRhNzEiLCJyb2xlIjoiVXNlciIsInN"
+            + "pZCI6IjAxOTQ3MjBmLTAzYWEtN2M0MS04YjUyLTkwZGUzN2YxYTZjMiIsImlhdCI6MTc2NzIyNTYwMCwiZXhwIjoxNzY3MjI5MjAwfQ.iSQ7TQxmLqYxXqRO"
+            + "ODc05LYorFYrpszxFRDhMsT1hYo";
+        var (user, login) = (Guid.Parse("0194720e-8c10-7b5e-9d3a-2f6b1c0e4a71"), Guid.Parse("0194720f-03aa-7c41-8b52-90de37f1a6c2"));
+        var credentials = Make(new());
+        Assert.Equal(user, (await credentials.ReadAsync(First))?.Sid);
+        Assert.Equal(login, (await credentials.ReadAsync(Second))?.Sid);
+        Assert.Equal(Second, credentials.TokenFor(_user with { Id = user }, login));
     }
 
     [Fact]
@@ -65,17 +87,17 @@ public sealed class CredentialTests
     }
 
     [Fact]
-    public void While_the_secret_is_replaced_credentials_made_with_either_hold()
+    public async Task While_the_secret_is_replaced_credentials_made_with_either_hold()
     {
         const string Old = "the old secret, as long as it has to be";
         const string New = "the new secret, as long as it has to be";
         var (old, both, renewed) = (Make(new(), Old), Make(new(), $"{New}|{Old}"), Make(new(), New));
         var (token, key) = (old.TokenFor(_user, Guid.NewGuid()), old.DefaultApiKeyOf(_user));
-        Assert.NotNull(both.Read(token));
+        Assert.NotNull(await both.ReadAsync(token));
         Assert.NotNull(both.ReadDefaultApiKey(key));
-        Assert.Null(renewed.Read(token));
+        Assert.Null(await renewed.ReadAsync(token));
         Assert.Null(renewed.ReadDefaultApiKey(key));
-        Assert.NotNull(renewed.Read(both.TokenFor(_user, Guid.NewGuid())));
+        Assert.NotNull(await renewed.ReadAsync(both.TokenFor(_user, Guid.NewGuid())));
         Assert.Equal(renewed.DefaultApiKeyOf(_user), both.DefaultApiKeyOf(_user));
     }
 

@@ -3,6 +3,8 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
+using Microsoft.IdentityModel.JsonWebTokens;
+using Microsoft.IdentityModel.Tokens;
 
 namespace Lifecycle.Store.Playback;
 
@@ -22,14 +24,10 @@ public sealed record PlaybackClaims(
     bool? Download = null
 );
 
-/// <param name="Crit">Extensions that a reader must understand. None is supported.</param>
-internal sealed record PlaybackHeader(string? Alg, string? Kid, string? Typ, JsonElement? Crit = null);
-
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
 )]
-[JsonSerializable(typeof(PlaybackHeader))]
 [JsonSerializable(typeof(PlaybackClaims))]
 internal sealed partial class PlaybackJson : JsonSerializerContext;
 
@@ -41,7 +39,12 @@ public static class PlaybackToken
 {
     public const int MaxLength = 1024;
 
-    private const string Algorithm = "ES256";
+    private const string Algorithm = SecurityAlgorithms.EcdsaSha256;
+
+    private static readonly JsonWebTokenHandler _tokens = new();
+
+    /// <summary>A cached provider would outlive its key, which the caller disposes.</summary>
+    private static readonly CryptoProviderFactory _uncached = new() { CacheSignatureProviders = false };
 
     private static readonly SearchValues<char> _characters = SearchValues.Create(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_."
@@ -49,13 +52,9 @@ public static class PlaybackToken
 
     public static string Sign(PlaybackClaims claims, Guid keyId, ECDsa key)
     {
-        var header = JsonSerializer.SerializeToUtf8Bytes(
-            new PlaybackHeader(Algorithm, $"{keyId}", "JWT"),
-            PlaybackJson.Default.PlaybackHeader
-        );
-        var payload = JsonSerializer.SerializeToUtf8Bytes(claims, PlaybackJson.Default.PlaybackClaims);
-        var signed = $"{Base64Url.EncodeToString(header)}.{Base64Url.EncodeToString(payload)}";
-        return $"{signed}.{Base64Url.EncodeToString(key.SignData(Encoding.ASCII.GetBytes(signed), HashAlgorithmName.SHA256))}";
+        ECDsaSecurityKey named = new(key) { KeyId = $"{keyId}", CryptoProviderFactory = _uncached };
+        var payload = JsonSerializer.Serialize(claims, PlaybackJson.Default.PlaybackClaims);
+        return _tokens.CreateToken(payload, new SigningCredentials(named, Algorithm));
     }
 
     /// <returns>The id of the key that the token names, or <see langword="null"/> if this is no ES256 token.</returns>
@@ -63,33 +62,35 @@ public static class PlaybackToken
         token.Length <= MaxLength
         && !token.AsSpan().ContainsAnyExcept(_characters)
         && token.Split('.') is [var header, _, _]
-        && Read(header, PlaybackJson.Default.PlaybackHeader) is { Alg: Algorithm, Kid: { } kid, Crit: null }
-        && Guid.TryParseExact(kid, "D", out var keyId)
+        && Read(() => new JsonWebToken($"{header}.e30.")) is { Alg: Algorithm } parsed // with {} as claims: see Verify
+        && !(parsed.TryGetHeaderValue("crit", out object? extensions) && extensions is not null)
+        && Guid.TryParseExact(parsed.Kid, "D", out var keyId)
             ? keyId
             : null;
 
+    /// <summary>Does not let the library parse the claims: it refuses some that customers can sign, such as a numeric jti.</summary>
     /// <param name="token">A token for which <see cref="KeyOf"/> has returned a key.</param>
     /// <param name="publicKey">That key's SubjectPublicKeyInfo.</param>
     /// <returns>The claims, or <see langword="null"/> if the signature is wrong or a claim is malformed.</returns>
     public static PlaybackClaims? Verify(string token, ReadOnlySpan<byte> publicKey)
     {
-        var end = token.LastIndexOf('.');
-        var signature = Decode(token.AsSpan(end + 1));
+        var parts = token.Split('.');
         using var key = ECDsa.Create();
         key.ImportSubjectPublicKeyInfo(publicKey, out _);
-        return signature is not null && key.VerifyData(Encoding.ASCII.GetBytes(token[..end]), signature, HashAlgorithmName.SHA256)
-            ? Read(token.AsSpan(token.IndexOf('.') + 1, end - token.IndexOf('.') - 1), PlaybackJson.Default.PlaybackClaims)
+        using var verifier = _uncached.CreateForVerifying(new ECDsaSecurityKey(key), Algorithm);
+        return Decode(parts[2]) is [_, ..] signature && verifier.Verify(Encoding.ASCII.GetBytes($"{parts[0]}.{parts[1]}"), signature)
+            ? Read(() => JsonSerializer.Deserialize(Decode(parts[1]), PlaybackJson.Default.PlaybackClaims))
             : null;
     }
 
-    private static T? Read<T>(ReadOnlySpan<char> part, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type)
+    private static T? Read<T>(Func<T?> parse)
         where T : class
     {
         try
         {
-            return Decode(part) is { } json ? JsonSerializer.Deserialize(json, type) : null;
+            return parse();
         }
-        catch (JsonException)
+        catch (Exception exception) when (exception is JsonException or ArgumentException or FormatException)
         {
             return null;
         }
