@@ -29,8 +29,8 @@ public static class LiveApi
         // 2. Authentication, rate limits, error format.
         builder.Services.AddAccountAuthentication().AddRateLimits().AddMessageErrors();
 
-        // 3. Streams and their workflow, access to the RTMP server, health, OpenAPI document.
-        builder.Services.AddStreams().AddOrchestration().AddIngest().AddHealth().AddSingleton<LiveDocument>();
+        // 3. Streams and their workflow, access to the RTMP server, health.
+        builder.Services.AddStreams().AddOrchestration().AddIngest().AddHealth();
 
         var app = builder.Build();
         app.UseServiceDefaults();
@@ -40,7 +40,7 @@ public static class LiveApi
         app.MapStreams();
         app.MapIngest();
         app.MapHealth();
-        app.MapApiDocument();
+        new LiveDocument().Map(app);
         app.MapDefaultEndpoints();
         return app;
     }

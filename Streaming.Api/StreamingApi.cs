@@ -66,8 +66,9 @@ public static class StreamingApi
         app.UseTrailingSlashRedirect();
 
         // 6. Routes.
-        app.Services.GetRequiredService<VideoEndpoints>().Map(app);
-        app.Services.GetRequiredService<LiveEndpoints>().Map(app);
+        var playback = app.Tagged("Playback", "HLS. Every client that knows the id can play it.");
+        app.Services.GetRequiredService<VideoEndpoints>().Map(playback);
+        app.Services.GetRequiredService<LiveEndpoints>().Map(playback);
         app.MapMethods("/health", [HttpMethods.Get, HttpMethods.Head], static () => TypedResults.Json(new { status = "ok" }));
         app.MapDefaultEndpoints();
         return app;

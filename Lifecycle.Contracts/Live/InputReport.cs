@@ -23,7 +23,7 @@ public sealed record InputProblem(string Message, string Since);
 /// <param name="Sound">Absent if no audio has arrived. The stream is then silent.</param>
 /// <param name="ClockDriftSeconds">Seconds that the broadcaster's clock has gained on the platform's since it connected. Absent for the
 /// first 20 s.</param>
-/// <param name="Problems">Empty if the input is fine.</param>
+/// <param name="Problems">Gaps that were filled and settings that harm playback. Empty if the input is fine.</param>
 public sealed record InputReport(
     PictureReport? Picture,
     SoundReport? Sound,

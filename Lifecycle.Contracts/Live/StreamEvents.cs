@@ -10,12 +10,13 @@ namespace Lifecycle.Contracts.Live;
 public sealed record StreamEvent<T>([property: JsonPropertyName("detail-type")] string DetailType, string Source, T Detail);
 
 /// <param name="Protocol">rtmp, rtmps or srt.</param>
-/// <param name="Url">The encoder's primary input.</param>
-/// <param name="BackupUrl">The input to use if <paramref name="Url"/> sends no media.</param>
+/// <param name="Url">The encoder's primary input: the platform's own ingest at /live/{streamId}, or an allowed host.</param>
+/// <param name="BackupUrl">The input to use if the primary one sends no media.</param>
 public sealed record IngestEndpoint(string Protocol, string Url, string? BackupUrl);
 
 /// <summary>Reports that a live stream was requested.</summary>
 /// <param name="StartTime">In whole seconds with an offset, as the specification requires.</param>
+/// <param name="Metadata">Without the entitlement, which is a secret.</param>
 public sealed record StreamProvisionRequested(
     string StreamId,
     IReadOnlyList<IngestEndpoint> IngestEndpoints,

@@ -33,9 +33,23 @@ internal static class LiveHealthRoutes
 
     public static void MapHealth(this IEndpointRouteBuilder routes)
     {
-        foreach (var path in (string[])["/health", "/streams/health.json"])
+        routes = routes.Tagged("Health", "Health of the service.");
+        Map("/health", "GetHealthStatus", "Health of the service and its dependencies");
+        Map("/streams/health.json", "GetHealthThroughGateway", "The same through the gateway, where /health covers the whole platform");
+
+        void Map(string path, string id, string summary) =>
+            routes
+                .MapMethods(path, [HttpMethods.Get, HttpMethods.Head], GetAsync)
+                .Describe(id, summary)
+                .Returns<LiveHealthBody>(200, "The service works.", Example("ok"))
+                .Returns<LiveHealthBody>(503, "Postgres is down.", Example("down"));
+
+        static string Example(string postgres)
         {
-            routes.MapMethods(path, [HttpMethods.Get, HttpMethods.Head], GetAsync);
+            var services = ((string[])["postgres", "broker", "storage", "ingest", "workers"]).Select(name =>
+                $$"""{"name":"{{name}}","state":"{{(name == "postgres" ? postgres : "ok")}}","observedAt":"2026-11-21T17:50:00+00:00"}"""
+            );
+            return $$"""{"status":"{{postgres}}","services":[{{string.Join(',', services)}}]}""";
         }
     }
 

@@ -1,31 +1,64 @@
 using System.Text.Json.Nodes;
+using Live.Api.Streams;
+using Microsoft.OpenApi;
 using static Lifecycle.Contracts.Live.WorkflowState;
 
 namespace Live.Api.OpenApi;
 
-/// <summary>
-/// Builds the OpenAPI 3.1 document from the texts beside this file and the tables of events and states. A test compares the operations with
-/// the routes, and every example with its schema.
-/// </summary>
-internal sealed class LiveDocument
+/// <summary>Generates docs/openapi/live-api.json, with the events and the state machine as extensions.</summary>
+internal sealed class LiveDocument() : ApiDocument("VideoPlatform: live streams", "1.0.0", JsonNamingPolicy.CamelCase)
 {
-    /// <summary>Readable for people: one member a line, and only necessary escapes.</summary>
-    private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true, Encoder = JsonEscaping.Encoder };
+    protected override string Description =>
+        "Provisioning of live streams. An error has a message and a list of issues. In Production, requests need "
+        + "`Authorization: Bearer TOKEN` or `X-API-Key`; streams of other accounts are reported as unknown (404). Events go to the "
+        + "exchange `stream.events` in the envelope of `x-events`, at least once; repeated deliveries have the same `message_id`.";
 
-    private readonly Lazy<byte[]> _bytes = new(() => [.. JsonSerializer.SerializeToUtf8Bytes(Write(), _indented), (byte)'\n']);
-
-    public byte[] Bytes => _bytes.Value;
-
-    public static JsonObject Write()
+    public void Map(IEndpointRouteBuilder routes)
     {
-        var document = JsonNode.Parse(DocumentTexts.Frame)!.AsObject();
-        document["paths"] = OperationDocs
-            .All.GroupBy(row => row.Path)
-            .ToJson(path => path.Key, path => path.ToJson(row => row.Method.ToLowerInvariant(), row => row.Write()));
-        document["components"]!["schemas"] = JsonNode.Parse(SchemaTexts.All);
-        document["x-events"] = new JsonArray([.. LiveEventDocs.All.Select(told => told.Write())]);
-        document["x-stateMachines"] = new JsonArray(StateMachine());
-        return document;
+        MapAt("/openapi.json").Describe("GetDocument", "This document").Returns(200, "OpenAPI 3.1.");
+        MapAt("/streams/openapi.json").Describe("GetDocumentThroughGateway", "The same through the gateway").Returns(200, "OpenAPI 3.1.");
+
+        RouteHandlerBuilder MapAt(string path) =>
+            routes.MapGet(path, async (EndpointDataSource all) => Results.Bytes(await BytesAsync(all), BodyDoc.Json)).WithTags("Health");
+    }
+
+    protected override void AddGenerator(IServiceCollection services) => services.AddOpenApi();
+
+    protected override string? SchemaName(string typeName) => LiveSchemas.Names.GetValueOrDefault(typeName);
+
+    protected override ParameterDoc PathParameter(string name) => new(name, "path", "The stream's id.");
+
+    protected override void Derive(OperationDoc operation, RouteEndpoint route)
+    {
+        if (operation.Request is not null)
+        {
+            operation.Fails(
+                413,
+                "The body is too large.",
+                "Request body is too large.",
+                $"The body has more than {JsonBody.MaxBytes} bytes."
+            );
+        }
+
+        if (route.Metadata.GetMetadata<RouteAccess>() is not null)
+        {
+            operation.Security = [null, SecuritySchemes.Bearer, SecuritySchemes.ApiKey];
+            operation.Fails(401, "Authentication is required.", Problems.Unauthorized.Title);
+            operation.Fails(503, "Postgres is unavailable; try again after Retry-After seconds.", Problems.Unavailable.Title);
+        }
+    }
+
+    protected override async Task CompleteAsync(OpenApiDocument document, DocumentWriter writer)
+    {
+        await writer.Schemas.OfAsync(typeof(StreamProvisionRequested));
+        await writer.Schemas.OfAsync(typeof(StreamLifecycleProgressed));
+        foreach (var (name, schema) in document.Components!.Schemas!)
+        {
+            LiveSchemas.Refine(name, (OpenApiSchema)schema);
+        }
+
+        document.AddExtension("x-events", new JsonNodeExtension(new JsonArray([.. LiveEventDocs.All.Select(each => each.Write())])));
+        document.AddExtension("x-stateMachines", new JsonNodeExtension(new JsonArray(StateMachine())));
     }
 
     private static JsonObject StateMachine() =>
@@ -55,12 +88,11 @@ internal sealed class LiveDocument
             },
             ["description"] = state.Description,
             ["integration"] = state.Integration.Length == 0 ? null : $"arn:aws:states:::{state.Integration}",
-            ["transitions"] = ProvisionWorkflow
-                .Table.AllowedIn(state.State)
-                .ToJson(
-                    outcome => outcome.ToString().ToLowerInvariant(),
-                    outcome => ProvisionWorkflow.Table.NameOf(ProvisionWorkflow.Table.Next(state.State, outcome)!.Value)
-                ),
+            ["transitions"] = new JsonObject(
+                from outcome in ProvisionWorkflow.Table.AllowedIn(state.State)
+                let next = ProvisionWorkflow.Table.NameOf(ProvisionWorkflow.Table.Next(state.State, outcome)!.Value)
+                select KeyValuePair.Create(outcome.ToString().ToLowerInvariant(), (JsonNode?)next)
+            ),
             ["emits"] = Texts(state.Emits),
             ["emits_events"] = Texts(state.Emits),
         };
@@ -73,25 +105,4 @@ internal sealed class LiveDocument
     }
 
     private static JsonArray Texts(IEnumerable<string> texts) => new([.. texts.Select(text => (JsonNode)text)]);
-}
-
-internal static class JsonObjects
-{
-    /// <summary>Makes an object with one member per item.</summary>
-    public static JsonObject ToJson<T>(this IEnumerable<T> items, Func<T, string> name, Func<T, JsonNode?> value) =>
-        new(items.Select(item => KeyValuePair.Create(name(item), value(item))));
-}
-
-internal static class DocumentRoutes
-{
-    /// <summary>
-    /// Serves docs/openapi/live-api.json byte for byte: <c>/openapi.json</c> here, <c>/streams/openapi.json</c> through the gateway.
-    /// </summary>
-    public static void MapApiDocument(this IEndpointRouteBuilder routes)
-    {
-        foreach (var path in (string[])["/openapi.json", "/streams/openapi.json"])
-        {
-            routes.MapGet(path, (LiveDocument document) => TypedResults.Bytes(document.Bytes, "application/json"));
-        }
-    }
 }

@@ -1,9 +1,28 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Lifecycle.Store.Objects;
 using Live.Api.Ingest;
 using static Lifecycle.Store.Live.StreamTransitions;
 
 namespace Live.Api.Streams;
+
+/// <summary>The body of POST /streams.</summary>
+/// <param name="StreamId">Must not have the form of a UUID, which is reserved for videos.</param>
+public sealed record CreateStreamWorkflow(
+    [property: RegularExpression(StreamIds.Pattern)] string StreamId,
+    [property: Length(1, StreamRequestReader.MaxTitle)] string Title,
+    string StartTime,
+    [property: Length(1, StreamRequestReader.MaxEndpoints)] IReadOnlyList<IngestEndpoint> IngestEndpoints,
+    IReadOnlyDictionary<string, string>? Metadata
+);
+
+/// <summary>The body of PUT /streams.</summary>
+/// <param name="StreamId">Must not have the form of a UUID, which is reserved for videos.</param>
+public sealed record UpdateStreamStatus(
+    [property: RegularExpression(StreamIds.Pattern)] string StreamId,
+    string Status,
+    [property: MaxLength(StreamUpdateReader.MaxReason)] string? Reason
+);
 
 /// <summary>The answer to POST /streams; further fields are not allowed.</summary>
 public sealed record AcceptedBody(string StreamId, string DetailType, string StateMachineArn, string AcceptedAt);
@@ -12,7 +31,7 @@ public sealed record AcceptedBody(string StreamId, string DetailType, string Sta
 /// <param name="Reason">As in the request; absent if there was none, or an empty one.</param>
 public sealed record UpdatedBody(string StreamId, string Status, string DetailType, string UpdatedAt, string? Reason);
 
-/// <param name="PushUrl">The address to push the stream to, with its key; absent if the input comes from elsewhere.</param>
+/// <param name="PushUrl">The address to push to, with the key. Only the owner sees it; absent if the input comes from elsewhere.</param>
 /// <param name="Error">Why the last input was refused; absent if it was accepted, or if there was none.</param>
 /// <param name="Health">The condition of the current or last input; absent if none was shown.</param>
 /// <param name="LastSegmentAt">When the newest segment that viewers can load ended.</param>
@@ -39,6 +58,7 @@ public sealed record StepBody(
 
 /// <param name="Attempt">The current step's attempt.</param>
 /// <param name="Error">Why the workflow failed.</param>
+/// <param name="Steps">Absent in lists.</param>
 public sealed record WorkflowBody(string Name, string State, string EnteredAt, int Attempt, string? Error, IReadOnlyList<StepBody>? Steps);
 
 /// <param name="PlaybackUrl">Absent until ConfigurePlaybackEndpoints. Includes the entitlement if the stream has one.</param>

@@ -14,17 +14,93 @@ internal static class StreamRoutes
 
     private const string Allowed = "POST, PUT";
 
+    private const string Endpoints = """[{"protocol":"rtmp","url":"rtmp://127.0.0.1:1935/live/launch-2026"}]""";
+
+    private const string StreamExample = $$"""
+        {"streamId":"launch-2026","title":"The launch","status":"READY","startTime":"2026-11-21T18:00:00+00:00",
+         "acceptedAt":"2026-11-21T17:50:00+00:00","updatedAt":"2026-11-21T17:59:12+00:00","readyAt":"2026-11-21T17:59:12+00:00",
+         "metadata":{"event":"launch"},
+         "ingest":{"endpoints":{{Endpoints}},"pushUrl":"rtmp://127.0.0.1:1935/live/launch-2026?key=KEY"},
+         "playbackUrl":"/stream/launch-2026/manifest","videoId":"01947210-5d20-7a8f-a1c4-6e9b30d2f584",
+         "workflow":{"name":"StreamLifecycleOrchestrator","state":"WorkflowSucceeded","enteredAt":"2026-11-21T17:59:12+00:00","attempt":1
+        """;
+
     public static IServiceCollection AddStreams(this IServiceCollection services) =>
         services.AddAccess().AddSingleton<StreamRequestReader>().AddSingleton<StreamBodies>();
 
     public static void MapStreams(this IEndpointRouteBuilder routes)
     {
+        routes = routes.Tagged("Streams", "Live streams and their provisioning.");
         var who = RouteAccess.AccountUnless(nameof(AccessOptions.OpenStreams));
-        routes.MapPost(Path, CreateAsync).WithMetadata(who);
-        routes.MapPut(Path, UpdateAsync).WithMetadata(who);
-        routes.MapGet(Path, ListAsync).WithMetadata(who);
+        routes
+            .MapPost(Path, CreateAsync)
+            .WithMetadata(who)
+            .Describe("CreateStreamWorkflow", "Request a stream; repeating the same request gives the same answer")
+            .Takes<CreateStreamWorkflow>(
+                """
+                {"streamId":"launch-2026","title":"The launch","startTime":"2026-11-21T18:00:00Z","ingestEndpoints":[{"protocol":"rtmp",
+                 "url":"rtmp://127.0.0.1:1935/live/launch-2026"}],"metadata":{"event":"launch"}}
+                """
+            )
+            .Returns<AcceptedBody>(202, "Accepted: the workflow has begun.")
+            .WithExample(
+                """
+                {"streamId":"launch-2026","detailType":"StreamProvisionRequested",
+                 "stateMachineArn":"arn:aws:states:us-east-1:000000000000:stateMachine:StreamLifecycleOrchestrator",
+                 "acceptedAt":"2026-11-21T17:50:00+00:00"}
+                """
+            )
+            .Fails(400, "The body is invalid; the issues say why.", "Validation failed.", "streamId is required.")
+            .Fails(409, "The id belongs to another request.", "The stream exists already.", "streamId belongs to another request.");
+        routes
+            .MapPut(Path, UpdateAsync)
+            .WithMetadata(who)
+            .Describe("UpdateStreamStatus", "Report a stream's status; repeating the current status is allowed")
+            .Takes<UpdateStreamStatus>("""{"streamId":"launch-2026","status":"READY","reason":"checked by hand"}""")
+            .Returns<UpdatedBody>(200, "The stream has this status.")
+            .WithExample(
+                """
+                {"streamId":"launch-2026","status":"READY","detailType":"StreamLifecycleProgressed",
+                 "updatedAt":"2026-11-21T17:59:12+00:00","reason":"checked by hand"}
+                """
+            )
+            .Fails(
+                400,
+                "The body is invalid, or the stream's current status does not allow the change.",
+                "Status transitions were invalid or missing",
+                "status must not change from COMPLETE to LIVE."
+            )
+            .Fails(404, "There is no such stream, or it belongs to another account.", "There is no such stream.", "streamId is unknown.");
+        routes
+            .MapGet(Path, ListAsync)
+            .WithMetadata(who)
+            .Describe("ListStreams", "List the caller's streams, newest first; a request without a query gets 405")
+            .Query<int>("limit", "Maximum number of streams in the page: 1 to 100, by default 20.")
+            .Query<string>("after", "The value of next from the previous page; omit it for the newest streams.")
+            .Returns<StreamsBody>(200, "A page.", $$"""{"streams":[{{StreamExample}} } }],"next":"launch-2026"}""")
+            .Fails(400, "A parameter is invalid.", "Validation failed.", "limit must be between 1 and 100.")
+            .Returns<MessageErrorBody>(405, "The request has no query.", """{"message":"GET not allowed. Expected POST, PUT."}""");
         routes.Map(Path, NotAllowed); // all other methods: routes with a method take precedence
-        routes.MapMethods($"{Path}/{{streamId}}", [HttpMethods.Get, HttpMethods.Head], GetAsync).WithMetadata(who);
+        routes
+            .MapMethods($"{Path}/{{streamId}}", [HttpMethods.Get, HttpMethods.Head], GetAsync)
+            .WithMetadata(who)
+            .Describe("GetStream", "Get a stream with its workflow's steps")
+            .Returns<StreamBody>(200, "The stream.")
+            .WithExample(
+                $$"""
+                {{StreamExample}},"steps":[
+                  {"state":"ValidateProvisionRequest","enteredAt":"2026-11-21T17:50:00+00:00","leftAt":"2026-11-21T17:50:00+00:00",
+                   "seconds":0.004,"attempts":1,"outcome":"Success"}] } }
+                """
+            )
+            .Fails(404, "There is no such stream, or it belongs to another account.", "There is no such stream.", "streamId is unknown.");
+    }
+
+    /// <summary>Describes an error in this API's format.</summary>
+    public static OperationDoc Fails(this OperationDoc operation, int status, string description, string message, params string[] issues)
+    {
+        var list = string.Join(',', issues.Select(issue => $"\"{issue}\""));
+        return operation.Returns<MessageErrorBody>(status, description, $$"""{"message":"{{message}}","issues":[{{list}}]}""");
     }
 
     private static MessageResult NotAllowed(HttpContext context)

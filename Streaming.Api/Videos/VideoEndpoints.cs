@@ -29,16 +29,29 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
                     : Problems.UnknownSegment.ToResult().ExecuteAsync(context),
             static _ => true
         );
-        MapRead("/poster", (context, video, grant) => SendImageAsync(context, video.Poster, grant));
-        MapRead("/storyboard.jpg", (context, video, grant) => SendImageAsync(context, video.StoryboardSprite, grant));
+        MapRead("/poster", (context, video, grant) => SendImageAsync(context, video.Poster, grant))
+            .Describe("getPoster", "Get the poster image")
+            .Reads(StreamingDocument.Token)
+            .Returns(200, "A JPEG with a height of at most 720 pixels.", new("image/jpeg"));
+        MapRead("/storyboard.jpg", (context, video, grant) => SendImageAsync(context, video.StoryboardSprite, grant))
+            .Describe("getStoryboard", "Get the storyboard, thumbnails for seeking")
+            .Reads(StreamingDocument.Token)
+            .Returns(200, "All thumbnails in one JPEG.", new("image/jpeg"));
         MapRead("/storyboard.vtt", (context, video, grant) =>
-            SendAsync(context, video, video.Storyboard(grant), grant, Problems.UnknownRoute, "The video has no storyboard.")
-        );
-        MapRead("/conformance", (context, video, grant) => TextAnswer.SendAsync(context, video.Conformance, Caching.Short.For(grant)));
+                SendAsync(context, video, video.Storyboard(grant), grant, Problems.UnknownRoute, "The video has no storyboard.")
+            )
+            .Describe("getStoryboardTimes", "Get the times of the storyboard's thumbnails")
+            .Reads(StreamingDocument.Token)
+            .Returns<string>(200, "A WebVTT file. Each cue refers to a part of the storyboard's image.", mediaType: "text/vtt");
+        MapRead("/conformance", (context, video, grant) => TextAnswer.SendAsync(context, video.Conformance, Caching.Short.For(grant)))
+            .Describe("getPublishedConformance", "Get the conformance report")
+            .Reads(StreamingDocument.Token)
+            .Returns<ConformanceReport>(200, "The checks before publication, each with its result.")
+            .WithExample("""{"checks":[{"name":"no-gaps","passed":true,"detail":"3 tracks"}]}""");
 
         static bool IsEarly(HttpContext context) => context.Request.Query["early"] == "1";
 
-        void MapRead(
+        IEndpointConventionBuilder MapRead(
             string pattern,
             Func<HttpContext, ServedVideo, PlaybackGrant?, Task> send,
             Func<HttpContext, bool>? canBeEarly = null

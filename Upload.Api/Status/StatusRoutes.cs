@@ -28,6 +28,12 @@ internal sealed partial class StatusJson : JsonSerializerContext;
 /// <summary>Serves <c>GET /video/{id}/status</c>, and its changes over WebSocket or server-sent events at <c>/status/stream</c>.</summary>
 public static class StatusRoutes
 {
+    private static readonly ParameterDoc _token = new(
+        "token",
+        "query",
+        "For a private video, unless the request has its owner's credential: a playback token, or the upload token that made the video."
+    );
+
     public static IServiceCollection AddStatusStreams(this IServiceCollection services)
     {
         services.AddValidatedOptions<StatusOptions>(StatusOptions.Section);
@@ -39,8 +45,36 @@ public static class StatusRoutes
 
     public static void MapStatus(this IEndpointRouteBuilder routes)
     {
-        routes.MapMethods("/video/{videoId}/status", [HttpMethods.Get, HttpMethods.Head], StatusAsync).WithMetadata(StatusAccess.Who);
-        routes.MapGet("/video/{videoId}/status/stream", StreamAsync).WithMetadata(StatusAccess.Who);
+        routes = routes.Tagged(
+            "Status",
+            "A video's state and its changes in real time. Anyone who knows the video's id can read them, unless it is private."
+        );
+        routes
+            .MapMethods("/video/{videoId}/status", [HttpMethods.Get, HttpMethods.Head], StatusAsync)
+            .WithMetadata(StatusAccess.Who)
+            .Describe("getStatus", "Get a video's state and progress")
+            .Reads(_token)
+            .Returns<StatusBody>(200, "The current state.")
+            .WithExample($$"""{"videoId":"{{Example.Video}}","state":"PROCESSING","timestamp":"2025-01-17T10:00:00Z","progress":0.455}""");
+        routes
+            .MapGet("/video/{videoId}/status/stream", StreamAsync)
+            .WithMetadata(StatusAccess.Who)
+            .Describe("streamStatus", "Stream a video's state changes as server-sent events or over a WebSocket")
+            .Note("Send `Accept: text/event-stream`, or upgrade to a WebSocket.")
+            .Note("WebSocket messages contain the same data as the events.")
+            .Reads(_token)
+            .Returns<string>(200, "A snapshot, then every change, until READY, FAILED or DELETED.", mediaType: "text/event-stream")
+            .WithExample(
+                $$"""
+                id: 3
+                event: status
+                data: {"videoId":"{{Example.Video}}","state":"PROCESSING","timestamp":"2025-01-17T10:00:00Z"}
+
+                """
+            )
+            .Returns(101, "Switched to WebSocket.")
+            .Returns(204, "No event follows the one in `Last-Event-ID`. An EventSource stops reconnecting.")
+            .Fails(Problems.NotWebSocket);
     }
 
     internal static StatusMessage MessageOf(VideoStatus status) =>

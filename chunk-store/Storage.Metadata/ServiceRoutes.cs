@@ -25,8 +25,15 @@ internal static class ServiceRoutes
     {
         routes.MapMethods("/health", _reads, HealthAsync);
         routes.MapMethods("/ping", _reads, Ping);
-        routes.MapGet("/", static () => PlainJson.Answer(new RootBody("V-Stack Metadata Service", Version), ServiceJson.Default.RootBody));
-        routes.MapGet("/stats", StatsAsync);
+        routes
+            .MapGet("/", static () => PlainJson.Answer(new RootBody("V-Stack Metadata Service", Version), ServiceJson.Default.RootBody))
+            .Describe("chunkStoreRoot", "Get the service's name and version")
+            .Returns<RootBody>(200, "The name and version.", """{"message":"V-Stack Metadata Service","version":"1.0.0"}""");
+        routes
+            .MapGet("/stats", StatsAsync)
+            .Describe("chunkStoreStats", "Get totals")
+            .Returns<MetadataStatsBody>(200, "Numbers of videos, chunks, replicas and healthy nodes.")
+            .WithExample("""{"total_videos":10,"total_chunks":600,"total_replicas":1800,"healthy_nodes":5,"service_version":"1.0.0"}""");
     }
 
     private static async Task<IResult> HealthAsync(NodeRegistry registry, CancellationToken ct)

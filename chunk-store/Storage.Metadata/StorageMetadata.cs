@@ -87,12 +87,16 @@ public static class StorageMetadata
         app.UseServiceDefaults();
 
         // 6. Routes.
-        app.MapService();
-        app.MapVideos();
-        app.MapDeletions();
-        app.MapChunks();
-        app.MapNodes();
-        app.MapRedundancy();
+        var routes = app.Tagged(
+            "Chunk store",
+            "Videos that are stored as chunks on storage nodes: where the chunks are, and how redundantly they are stored."
+        );
+        routes.MapService();
+        routes.MapVideos();
+        routes.MapDeletions();
+        routes.MapChunks();
+        routes.MapNodes();
+        routes.MapRedundancy();
         app.MapDefaultEndpoints();
         return app;
     }

@@ -1,17 +1,16 @@
 using System.Text.RegularExpressions;
-using Upload.Api;
 
 namespace Lifecycle.Tests;
 
-/// <summary>Compares the .http files with the tables of routes, which <see cref="OpenApiTests"/> compares with the service.</summary>
+/// <summary>Compares the .http files with the OpenAPI document, which <see cref="OpenApiTests"/> compares with the service.</summary>
 public sealed partial class HttpFileTests
 {
     [Fact]
     public void Every_request_of_the_http_files_names_a_route()
     {
-        var routes = UploadApi
-            .Docs.SelectMany(feature => feature.Operations)
-            .Select(row => $"{row.Method} {row.Path}")
+        var routes = ApiDocuments
+            .Operations(ApiDocuments.Committed("upload-api"))
+            .Select(pair => pair.Name)
             .ToHashSet(StringComparer.Ordinal);
         HashSet<string> told = new(StringComparer.Ordinal);
         foreach (

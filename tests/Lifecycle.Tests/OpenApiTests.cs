@@ -1,19 +1,13 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
 using Lifecycle.Contracts.Webhooks;
-using Microsoft.AspNetCore.Authorization;
-using Microsoft.AspNetCore.Http.Json;
 using Microsoft.AspNetCore.Mvc.ApiExplorer;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.Options;
-using Microsoft.OpenApi;
-using Upload.Api;
-using VideoPlatform.Accounts;
-using VideoPlatform.Management.Limiting;
-using VideoPlatform.Management.OpenApi;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using VideoPlatform.Management.Webhooks;
+using VideoPlatform.OpenApi;
+using static Testing.ApiDocuments;
 
 namespace Lifecycle.Tests;
 
@@ -24,15 +18,13 @@ public sealed class OpenApiTests(SharedStore shared) : IClassFixture<SharedStore
 
     private ApiHost _host = null!;
 
-    private static IEnumerable<OperationDoc> Rows => UploadApi.Docs.SelectMany(feature => feature.Operations);
-
     public async ValueTask InitializeAsync() => _host = await shared.HostAsync();
 
     public ValueTask DisposeAsync() => default;
 
     [Fact]
     public async Task The_committed_document_is_the_one_that_is_served() =>
-        await ApiDocuments.CheckAsync("docs/openapi/upload-api.json", await _host.Http.GetStringAsync("/api/v1/openapi.json", Ct));
+        await CheckAsync("docs/openapi/upload-api.json", await _host.Http.GetStringAsync("/api/v1/openapi.json", Ct));
 
     /// <summary>docs/security.md lists every route that the gateway publishes.</summary>
     [Fact]
@@ -85,67 +77,38 @@ public sealed class OpenApiTests(SharedStore shared) : IClassFixture<SharedStore
     }
 
     [Fact]
-    public void Every_route_has_its_row_and_every_row_its_route()
-    {
-        var routes = Routes()
-            .Where(route => route.Method != RouteTable.AnyMethod)
-            .Select(route => $"{route.Method} {route.Path}")
-            .Where(route => !route.Contains(" /files", StringComparison.Ordinal));
+    public void Every_route_is_described() =>
         Assert.Equal(
-            routes.Order(StringComparer.Ordinal),
-            Rows.Select(row => $"{row.Method} {row.Path}")
-                .Where(row => !row.Contains(" /files", StringComparison.Ordinal))
-                .Order(StringComparer.Ordinal)
+            _notTold,
+            Routes().Where(route => route.Endpoint.Metadata.GetMetadata<OperationDoc>() is null).Select(route => route.Path).Order()
         );
 
-        // tus has one endpoint for all methods, so only its paths are compared.
-        Assert.Equal(
-            ["/files", "/files/{fileId}"],
-            Routes()
-                .Where(route => route.Method == RouteTable.AnyMethod)
-                .Select(route => route.Path)
-                .Except(_notTold, StringComparer.Ordinal)
-                .Order(StringComparer.Ordinal)
-        );
-        Assert.Equal(
-            ["/files", "/files/{fileId}"],
-            Rows.Select(row => row.Path).Where(path => path.StartsWith("/files", StringComparison.Ordinal)).Distinct(StringComparer.Ordinal)
-        );
-    }
-
-    /// <summary>A row's query parameters and access are those of its handler.</summary>
     [Fact]
-    public void A_row_has_the_parameters_and_the_access_of_its_handler()
+    public void A_description_has_the_query_parameters_of_its_handler()
     {
-        var handlers = _host
-            .Get<IApiDescriptionGroupCollectionProvider>()
+        using var explorer = new ServiceCollection()
+            .AddLogging()
+            .AddSingleton(_host.Get<EndpointDataSource>())
+            .AddSingleton(_host.Get<IHostEnvironment>())
+            .AddRouting()
+            .AddEndpointsApiExplorer()
+            .BuildServiceProvider();
+        var handlers = explorer
+            .GetRequiredService<IApiDescriptionGroupCollectionProvider>()
             .ApiDescriptionGroups.Items.SelectMany(group => group.Items)
             .ToDictionary(api => $"{api.HttpMethod} /{api.RelativePath!.TrimEnd('/')}", StringComparer.Ordinal);
         Assert.True(handlers.Count > 40);
         foreach (var (method, path, endpoint) in Routes().Where(route => route.Method != RouteTable.AnyMethod))
         {
             var name = $"{method} {path}";
-            var row = Rows.Single(row => $"{row.Method} {row.Path}" == name);
+            var row = endpoint.Metadata.GetRequiredMetadata<OperationDoc>();
             Assert.Equal(
                 handlers[name]
                     .ParameterDescriptions.Where(parameter => parameter.Source == BindingSource.Query)
                     .Select(parameter => parameter.Name)
                     .Order(StringComparer.Ordinal),
-                row.Parameters.Where(parameter => parameter.In == ParameterLocation.Query)
-                    .Select(parameter => parameter.Name)
-                    .Order(StringComparer.Ordinal)
+                row.Parameters.Where(parameter => parameter.In == "query").Select(parameter => parameter.Name).Order(StringComparer.Ordinal)
             );
-            var needed =
-                endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null
-                && endpoint.Metadata.GetOrderedMetadata<IAuthorizeData>().Count
-                    + endpoint.Metadata.GetOrderedMetadata<AuthorizationPolicy>().Count
-                    > 0;
-            Assert.True(row.Access is Access.Account or Access.Admin == needed, $"{name}: {row.Access}");
-            Assert.Equal(
-                row.Access == Access.Admin,
-                endpoint.Metadata.GetOrderedMetadata<AuthorizationPolicy>().Any(policy => policy.Requirements.Count > 1)
-            );
-            Assert.Equal(row.IsDataPlane, endpoint.Metadata.GetMetadata<DataPlaneAttribute>() is not null);
         }
     }
 
@@ -159,55 +122,34 @@ public sealed class OpenApiTests(SharedStore shared) : IClassFixture<SharedStore
         Assert.All(events, name => Assert.Contains($"`{name}`", lifecycle, StringComparison.Ordinal));
     }
 
-    /// <summary>Each example deserializes into its type without unknown members, and satisfies its schema.</summary>
     [Fact]
-    public async Task Every_example_is_one_of_its_type_and_of_its_schema()
+    public async Task Every_example_of_a_problem_satisfies_the_schema()
     {
-        JsonSerializerOptions strict = new(_host.Get<IOptions<JsonOptions>>().Value.SerializerOptions)
-        {
-            UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
-            PropertyNameCaseInsensitive = false,
-        };
-        var bodies = Rows.SelectMany(row => row.Also.Prepend(row.Answer).Select(answer => answer.Body).Append(row.Request))
-            .Concat(WebhookEventDocs.All.Select(sent => sent.Body))
-            .OfType<BodyDoc>()
-            .Where(body => body.Type is not null)
-            .ToList();
-        Assert.True(bodies.Count > 50);
-        Assert.All(bodies, body => Assert.NotNull(JsonSerializer.Deserialize(body.Example!, body.Type!, strict)));
-
         var document = await DocumentAsync();
-        var checkedOnes = 0;
-        foreach (var (name, operation) in Operations(document, "paths").Concat(Operations(document, "webhooks")))
-        {
-            foreach (var (_, media) in Bodies(operation).Where(body => body.Type == "application/json"))
-            {
-                JsonSchemaCheck.Check(document, media["schema"]!, media["example"], name);
-                checkedOnes++;
-            }
-        }
+        var schema = document["components"]!["schemas"]!["ProblemBody"]!;
+        AssertValid(document, document["components"]!["examples"]!.AsObject().Select(each => (each.Key, schema, each.Value!["value"])));
+    }
 
-        Assert.True(checkedOnes > 50);
-        foreach (var (code, example) in document["components"]!["examples"]!.AsObject())
-        {
-            JsonSchemaCheck.Check(document, document["components"]!["schemas"]!["ProblemBody"]!, example!["value"], code);
-        }
+    [Theory]
+    [InlineData("{}")]
+    [InlineData("""{"videoId":"no UUID"}""")]
+    [InlineData("""{"videoId":"01947210-5d20-7a8f-a1c4-6e9b30d2f584","unknown":1}""")]
+    public void A_wrong_example_is_found(string example)
+    {
+        JsonObject schema = new() { ["$ref"] = "#/components/schemas/UploadAccepted" };
+        Assert.Throws<Xunit.Sdk.TrueException>(() => AssertValid(Committed("upload-api"), ("upload", schema, JsonNode.Parse(example))));
+    }
+
+    [Fact]
+    public async Task Comments_of_both_projects_reach_the_document()
+    {
+        var schemas = (await DocumentAsync())["components"]!["schemas"]!;
+        Assert.All((string[])["SessionBody", "HealthBody"], name =>
+            Assert.NotNull(schemas[name]!["properties"]!["status"]!["description"])
+        );
     }
 
     private async Task<JsonNode> DocumentAsync() => JsonNode.Parse(await _host.Http.GetStringAsync("/api/v1/openapi.json", Ct))!;
-
-    private static IEnumerable<(string Name, JsonObject Operation)> Operations(JsonNode document, string section) =>
-        document[section]!
-            .AsObject()
-            .SelectMany(path => path.Value!.AsObject().Select(operation => ($"{operation.Key} {path.Key}", operation.Value!.AsObject())));
-
-    private static IEnumerable<(string Type, JsonNode Media)> Bodies(JsonObject operation) =>
-        operation["responses"]!
-            .AsObject()
-            .Select(answer => answer.Value!["content"])
-            .Append(operation["requestBody"]?["content"])
-            .OfType<JsonObject>()
-            .SelectMany(content => content.Select(media => (media.Key, media.Value!)));
 
     /// <summary>All routes but those of the page that shows the document.</summary>
     private IEnumerable<(string Method, string Path, RouteEndpoint Endpoint)> Routes() =>

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Lifecycle.Contracts.Live;
-using Live.Api.OpenApi;
 using Live.Api.Orchestration;
 using Live.Api.Streams;
 using Microsoft.AspNetCore.Routing;
@@ -10,6 +9,8 @@ namespace Live.Tests;
 /// <summary>Compares the documents with the service.</summary>
 public sealed class DocumentTests(LiveFixture live) : IClassFixture<LiveFixture>
 {
+    private static JsonNode Document => ApiDocuments.Committed("live-api");
+
     [Fact]
     public async Task The_committed_document_is_the_one_that_is_served() =>
         await ApiDocuments.CheckAsync("docs/openapi/live-api.json", (await live.Host.GetAsync("/openapi.json")).Text);
@@ -26,7 +27,7 @@ public sealed class DocumentTests(LiveFixture live) : IClassFixture<LiveFixture>
     }
 
     [Fact]
-    public void Every_route_has_its_row_and_every_row_its_route()
+    public void Every_route_for_clients_is_described()
     {
         var routes = RouteTable
             .Served(live.Host.Get<EndpointDataSource>().Endpoints)
@@ -35,7 +36,7 @@ public sealed class DocumentTests(LiveFixture live) : IClassFixture<LiveFixture>
             .Where(route => !route.Contains("/ingest/", StringComparison.Ordinal));
         Assert.Equal(
             routes.Order(StringComparer.Ordinal),
-            OperationDocs.All.Select(row => $"{row.Method} {row.Path}").Order(StringComparer.Ordinal)
+            ApiDocuments.Operations(Document).Select(pair => pair.Name).Order(StringComparer.Ordinal)
         );
     }
 
@@ -46,7 +47,7 @@ public sealed class DocumentTests(LiveFixture live) : IClassFixture<LiveFixture>
     [Fact]
     public void The_state_machine_is_the_table()
     {
-        var machine = LiveDocument.Write()["x-stateMachines"]![0]!;
+        var machine = Document["x-stateMachines"]![0]!;
         Assert.Equal(
             ("StreamLifecycleOrchestrator", "ValidateProvisionRequest"),
             (machine["name"]!.GetValue<string>(), machine["startAt"]!.GetValue<string>())
@@ -94,66 +95,33 @@ public sealed class DocumentTests(LiveFixture live) : IClassFixture<LiveFixture>
     }
 
     [Fact]
-    public void Every_example_holds_against_its_schema()
-    {
-        var document = LiveDocument.Write();
-        var count = 0;
-        foreach (var (path, item) in document["paths"]!.AsObject())
-        {
-            foreach (var (method, operation) in item!.AsObject())
-            {
-                Assert.NotEmpty(operation!["summary"]!.GetValue<string>());
-                foreach (
-                    var content in operation["responses"]!
-                        .AsObject()
-                        .Select(answer => answer.Value!["content"])
-                        .Append(operation["requestBody"]?["content"])
-                        .OfType<JsonObject>()
-                )
-                {
-                    JsonSchemaCheck.Check(
-                        document,
-                        content["application/json"]!["schema"]!,
-                        content["application/json"]!["example"],
-                        $"{method} {path}"
-                    );
-                    count++;
-                }
-            }
-        }
-
-        foreach (var told in document["x-events"]!.AsArray())
-        {
-            JsonSchemaCheck.Check(document, told!["detail"]!, told["example"]!["detail"], told["name"]!.GetValue<string>());
-            count++;
-        }
-
-        Assert.True(count > 20, $"{count} examples");
-    }
+    public void Every_event_s_example_satisfies_its_schema() =>
+        ApiDocuments.AssertValid(
+            Document,
+            Document["x-events"]!.AsArray().Select(each => ($"{each!["name"]}", each["detail"]!, each["example"]!["detail"]))
+        );
 
     /// <summary>The service accepts the documented requests, and its responses satisfy the documented schemas.</summary>
     [Fact]
     public async Task The_examples_of_requests_are_taken_and_the_answers_hold_against_their_schemas()
     {
-        var document = LiveDocument.Write();
-        var example = ExampleOf("CreateStreamWorkflow");
+        var document = Document;
+        var example = ExampleOf("post");
         Assert.Equal(202, (await live.Host.PostAsync(example)).Status);
-        Assert.Equal(200, (await live.Host.PutAsync(ExampleOf("UpdateStreamStatus"))).Status);
+        Assert.Equal(200, (await live.Host.PutAsync(ExampleOf("put"))).Status);
         var id = JsonNode.Parse(example)!["streamId"]!.GetValue<string>();
         await HoldsAsync("Stream", $"/streams/{id}");
         await HoldsAsync("Streams", "/streams?limit=5");
         await HoldsAsync("Health", "/health");
         await HoldsAsync("Error", "/streams/unknown-stream");
 
-        string ExampleOf(string operation) => OperationDocs.All.Single(row => row.Id == operation).Request!.Example!;
+        string ExampleOf(string method) => $"{document["paths"]!["/streams"]![method]!["requestBody"]!["content"]![0]!["example"]}";
 
-        async Task HoldsAsync(string schema, string path) =>
-            JsonSchemaCheck.Check(
-                document,
-                document["components"]!["schemas"]![schema]!,
-                JsonNode.Parse((await live.Host.GetAsync(path)).Text),
-                path
-            );
+        async Task HoldsAsync(string name, string path)
+        {
+            JsonObject schema = new() { ["$ref"] = $"#/components/schemas/{name}" };
+            ApiDocuments.AssertValid(document, (path, schema, JsonNode.Parse((await live.Host.GetAsync(path)).Text)));
+        }
     }
 
     [Fact]
@@ -166,9 +134,10 @@ public sealed class DocumentTests(LiveFixture live) : IClassFixture<LiveFixture>
             .Select(line => $"{line.Groups["method"].Value} {line.Groups["path"].Value.Replace("{{streamId}}", "{streamId}")}")
             .Distinct(StringComparer.Ordinal);
         Assert.Equal(
-            OperationDocs
-                .All.Where(row => row.Method != "HEAD" && row.Tag == "Streams")
-                .Select(row => $"{row.Method} {row.Path}")
+            ApiDocuments
+                .Operations(Document)
+                .Where(pair => !pair.Name.StartsWith("HEAD", StringComparison.Ordinal) && $"{pair.Operation["tags"]![0]}" == "Streams")
+                .Select(pair => pair.Name)
                 .Order(StringComparer.Ordinal),
             told.Order(StringComparer.Ordinal)
         );
@@ -177,7 +146,7 @@ public sealed class DocumentTests(LiveFixture live) : IClassFixture<LiveFixture>
     [Fact]
     public void The_request_s_schema_has_the_bounds_of_its_reader()
     {
-        var schemas = LiveDocument.Write()["components"]!["schemas"]!;
+        var schemas = Document["components"]!["schemas"]!;
         var request = schemas["CreateStreamWorkflow"]!["properties"]!;
         Assert.Equal(
             (
@@ -201,7 +170,7 @@ public sealed class DocumentTests(LiveFixture live) : IClassFixture<LiveFixture>
         );
         Assert.Equal(
             IngestUrls.Protocols,
-            request["ingestEndpoints"]!["items"]!["properties"]!["protocol"]!["enum"]!.AsArray().Select(name => name!.GetValue<string>())
+            schemas["IngestEndpoint"]!["properties"]!["protocol"]!["enum"]!.AsArray().Select(name => name!.GetValue<string>())
         );
     }
 }

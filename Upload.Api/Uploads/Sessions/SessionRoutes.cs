@@ -12,18 +12,70 @@ namespace Upload.Api.Uploads.Sessions;
 /// </summary>
 public static class SessionRoutes
 {
+    private const string PartExample = "\"part_number\":1,\"size\":5242880,\"etag\":\"9b2cf535f27731c974343645a3985328\"";
+
+    private const string SessionExample = $$"""
+        "id":"{{Example.Upload}}","filename":"large_video.mp4","total_size":5368709120,"part_size":5242880,"total_parts":1024,
+        "status":"active","expires_at":"2025-01-18T10:00:00Z"
+        """;
+
     public static IServiceCollection AddUploadSessions(this IServiceCollection services) =>
         services.AddSingleton<SessionOpening>().AddSingleton<PartReceiver>();
 
     public static void MapUploadSessions(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/api/v1/uploads", ListAsync).RequireAuthorization();
+        routes = routes.Tagged(
+            "Uploads in parts",
+            "Resumable uploads: send the parts in any order, repeat them if needed, then complete the upload. "
+                + "An upload that expires before it is completed is removed."
+        );
+        routes
+            .MapGet("/api/v1/uploads", ListAsync)
+            .RequireAuthorization()
+            .Describe("listUploads", "List the account's open uploads")
+            .Reads(Parameters.Paging)
+            .Returns<SessionsBody>(200, "A page of uploads.")
+            .WithExample($$"""{"uploads":[{{{SessionExample}},"uploaded_bytes":5242880}],{{Example.Next}}}""");
         var sessions = routes.MapGroup("/api/v1/uploads").RequireUploader();
-        sessions.MapPost("/initiate", InitiateAsync);
-        sessions.MapGet("/{uploadId}", GetAsync);
-        sessions.MapPut("/{uploadId}/parts/{partNumber}", PutPartAsync).IsDataPlane();
-        sessions.MapPost("/{uploadId}/complete", CompleteAsync);
-        sessions.MapDelete("/{uploadId}", AbortAsync);
+        sessions
+            .MapPost("/initiate", InitiateAsync)
+            .Describe("initiateUpload", "Start an upload in parts")
+            .Note("With an upload token, a repeated request for the same file continues the token's upload.")
+            .Reads(Parameters.IdempotencyKey)
+            .Takes<InitiateRequest>("""{"filename":"large_video.mp4","total_size":5368709120}""")
+            .Returns<SessionBody>(201, "The upload and its part size.", $$"""{{{SessionExample}},"uploaded_bytes":0}""")
+            .WithHeaders(Headers.Location)
+            .Fails(Problems.MalformedHeader, Problems.UploadTokenUsed, Problems.TooLarge, Problems.IdempotencyReused)
+            .Fails(Problems.UploadLocked, Problems.QuotaExceeded, Problems.InsufficientStorage);
+        sessions
+            .MapGet("/{uploadId}", GetAsync)
+            .Describe("getUpload", "Get an upload and its received parts")
+            .Returns<SessionBody>(200, "The upload.")
+            .WithExample(
+                $$"""{{{SessionExample}},"uploaded_bytes":5242880,"parts":[{{{PartExample}},"uploaded_at":"2025-01-17T10:05:00Z"}]}"""
+            );
+        sessions
+            .MapPut("/{uploadId}/parts/{partNumber}", PutPartAsync)
+            .IsDataPlane()
+            .Describe("putPart", "Upload or replace a part")
+            .Note("Every part has `part_size` bytes, except the last one, which can be smaller.")
+            .Reads(Parameters.ContentMd5, Parameters.ContentDigest)
+            .Takes(new("application/octet-stream"))
+            .Returns<PartAcceptedBody>(200, "The part is stored durably.")
+            .WithExample($$"""{{{PartExample}},"uploaded":true,"uploaded_at":"2025-01-17T10:05:00Z"}""")
+            .WithHeaders(Headers.ETag)
+            .Fails(Problems.InvalidField, Problems.MalformedHeader, Problems.DigestMismatch, Problems.NotMedia, Problems.StateConflict);
+        sessions
+            .MapPost("/{uploadId}/complete", CompleteAsync)
+            .Describe("completeUpload", "Complete an upload; a repeated request gets the same answer")
+            .Note("With an upload token, the answer has only the video's `id`, `filename`, `size` and `status`.")
+            .Returns<VideoBody>(200, "The video, as in the answer to an upload.", VideoExamples.NewVideo)
+            .Fails(Problems.UploadIncomplete);
+        sessions
+            .MapDelete("/{uploadId}", AbortAsync)
+            .Describe("abortUpload", "Abort an upload")
+            .Returns(204, "The upload and its parts are removed.")
+            .Fails(Problems.StateConflict);
     }
 
     private static async Task<IResult> InitiateAsync(

@@ -9,6 +9,13 @@ namespace Upload.Api.Uploads.Tokens;
 /// </summary>
 public static class UploadTokenRoutes
 {
+    private const string TokenExample = $$"""
+        "id":"{{Example.Key}}","created_at":"2025-01-17T10:00:00Z","expires_at":"2025-01-17T11:00:00Z","max_bytes":1073741824,
+        "title":"Application of Jane Doe","visibility":"private"
+        """;
+
+    private const string SecretExample = "vpu_k3JdExampleExampleExampleExampleExampleExam";
+
     private const int MinSeconds = 60;
     private const int DefaultSeconds = 3600;
     private const int MaxSeconds = 7 * 24 * 3600;
@@ -22,10 +29,37 @@ public static class UploadTokenRoutes
 
     public static void MapUploadTokens(this IEndpointRouteBuilder routes)
     {
+        routes = routes.Tagged(
+            "Upload tokens",
+            "Tokens with which clients without an account, such as visitors of a web page, upload a video to your account. "
+                + "A token makes one video, however often a request is repeated. "
+                + "An interrupted upload can be continued, or replaced by another file until the token expires. "
+                + "It also shows the status of its video, and can do nothing else."
+        );
         var tokens = routes.MapGroup("/api/v1/upload-tokens").RequireAuthorization();
-        tokens.MapPost("/", CreateAsync);
-        tokens.MapGet("/", ListAsync);
-        tokens.MapDelete("/{tokenId}", RevokeAsync);
+        tokens
+            .MapPost("/", CreateAsync)
+            .Describe("createUploadToken", "Create an upload token")
+            .Takes<UploadTokenRequest>(
+                """{"max_bytes":1073741824,"expires_in":3600,"title":"Application of Jane Doe","visibility":"private"}""",
+                optional: true
+            )
+            .Returns<UploadTokenBody>(201, "The token. Only this response contains it.")
+            .WithExample(
+                $$"""
+                {{{TokenExample}},"token":"{{SecretExample}}","upload_url":"http://127.0.0.1:8080/upload?token={{SecretExample}}",
+                 "tus_url":"http://127.0.0.1:8080/files"}
+                """
+            );
+        tokens
+            .MapGet("/", ListAsync)
+            .Describe("listUploadTokens", "List the upload tokens that can still make a video")
+            .Reads(Parameters.Paging)
+            .Returns<UploadTokensBody>(200, "A page of tokens.", $$"""{"upload_tokens":[{{{TokenExample}}}],{{Example.Next}}}""");
+        tokens
+            .MapDelete("/{tokenId}", RevokeAsync)
+            .Describe("revokeUploadToken", "Revoke an upload token")
+            .Returns(204, "Revoked, on every replica. Its unfinished upload is removed; a finished video stays.");
     }
 
     private static async Task<IResult> CreateAsync(

@@ -24,6 +24,19 @@ namespace Upload.Api.Uploads.Tus;
 /// </summary>
 public static class TusRoutes
 {
+    private static readonly ParameterDoc _version = new(
+        TusHeaders.Resumable,
+        "header",
+        $"{TusHeaders.Version}: the protocol's version.",
+        IsRequired: true
+    );
+
+    private static readonly ParameterDoc _checksum = new(
+        TusHeaders.UploadChecksum,
+        "header",
+        $"An algorithm ({TusHeaders.Algorithms}) and the base64 of the body's digest."
+    );
+
     public static IServiceCollection AddTus(this IServiceCollection services) =>
         services
             .AddSingleton<TusLocks>()
@@ -59,9 +72,58 @@ public static class TusRoutes
 
     public static void MapTus(this IEndpointRouteBuilder routes)
     {
+        routes = routes.Tagged(
+            "tus",
+            "Resumable uploads for clients of tus 1.0 (https://tus.io/protocols/resumable-upload). "
+                + "X-HTTP-Method-Override replaces the request's method."
+        );
         var files = routes.MapGroup("/files").WithMetadata(new TakesUploadTokens(), UploadTokenAccess.Access);
-        files.Map("", OnCollectionAsync).TakesLargeBodies();
-        files.Map("/{fileId}", OnFileAsync).IsDataPlane();
+        var collection = files.Map("", OnCollectionAsync).TakesLargeBodies();
+        collection
+            .Describe("tusOptions", "Get the supported version, extensions and limits", HttpMethods.Options)
+            .Returns(204, "In the headers.")
+            .WithHeaders("Tus-Version", "Tus-Extension", "Tus-Max-Size", "Tus-Checksum-Algorithm");
+        collection
+            .Describe("tusCreate", "Create an upload", HttpMethods.Post)
+            .Note("With an upload token, a repeated request for the same file continues the token's upload.")
+            .Note("Upload-Offset says where.")
+            .Reads(_version)
+            .Header(TusHeaders.UploadLength, "The upload's size in bytes; omitted for a final upload.")
+            .Header(TusHeaders.UploadMetadata, "Keys with base64 values. `filename` sets the file's name.")
+            .Header(TusHeaders.UploadConcat, "`partial`, or `final;` followed by the addresses of the partial uploads to join.")
+            .Reads(_checksum)
+            .Takes(new(TusHeaders.OffsetOctetStream), optional: true)
+            .Returns(201, "Created. The bytes of a body, if any, are already appended.")
+            .WithHeaders(Headers.Location, TusHeaders.Resumable, TusHeaders.UploadOffset, TusHeaders.UploadExpires, TusHeaders.VideoId)
+            .Fails(Problems.EmptyFile, Problems.MalformedHeader, Problems.Forbidden, Problems.UnknownUpload, Problems.UploadIncomplete)
+            .Fails(Problems.StateConflict, Problems.UploadTokenUsed, Problems.UnknownTusVersion, Problems.TooLarge)
+            .Fails(Problems.UnsupportedMediaType, Problems.UploadLocked, Problems.QuotaExceeded, Problems.ChecksumMismatch)
+            .Fails(Problems.InsufficientStorage);
+
+        var upload = files.Map("/{fileId}", OnFileAsync).IsDataPlane();
+        upload
+            .Describe("tusOffset", "Get an upload's offset", HttpMethods.Head)
+            .Reads(_version)
+            .Returns(200, "In the headers.")
+            .WithHeaders(TusHeaders.Resumable, TusHeaders.UploadOffset, TusHeaders.UploadLength, TusHeaders.UploadMetadata)
+            .WithHeaders(TusHeaders.UploadConcat, TusHeaders.UploadExpires, TusHeaders.VideoId)
+            .Fails(Problems.UnknownTusVersion, Problems.UploadLocked);
+        upload
+            .Describe("tusAppend", "Append bytes; the last ones make the video", HttpMethods.Patch)
+            .Reads(_version)
+            .Header(TusHeaders.UploadOffset, "The number of bytes uploaded so far.", required: true)
+            .Reads(_checksum)
+            .Takes(new(TusHeaders.OffsetOctetStream))
+            .Returns(204, "The bytes are stored durably.")
+            .WithHeaders(TusHeaders.Resumable, TusHeaders.UploadOffset, TusHeaders.UploadExpires, TusHeaders.VideoId)
+            .Fails(Problems.MalformedHeader, Problems.Forbidden, Problems.OffsetConflict, Problems.UnknownTusVersion, Problems.TooLarge)
+            .Fails(Problems.UnsupportedMediaType, Problems.UploadLocked, Problems.ChecksumMismatch);
+        upload
+            .Describe("tusTerminate", "Terminate an upload", HttpMethods.Delete)
+            .Reads(_version)
+            .Returns(204, "The upload and its bytes are removed.")
+            .WithHeaders(TusHeaders.Resumable)
+            .Fails(Problems.StateConflict, Problems.UnknownTusVersion, Problems.UploadLocked);
     }
 
     internal static void Describe(HttpResponse response, UploadSession session)

@@ -1,5 +1,6 @@
 using Storage.Metadata.Http;
 using Storage.Metadata.Nodes;
+using static Storage.Metadata.MetadataDocument;
 
 namespace Storage.Metadata.Chunks;
 
@@ -11,10 +12,49 @@ internal static class ChunkMetadataRoutes
 
     public static void MapChunks(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/chunk/{chunkId}/commit", CommitAsync).RequireRole(StoreRole.Writer);
-        routes.MapGet("/chunk/{chunkId}/fragments", FragmentsAsync);
-        routes.MapGet("/consensus/{chunkId}", ConsensusAsync);
-        routes.MapMethods("/chunk/{chunkId}", _reads, ReadAsync);
+        routes
+            .MapPost("/chunk/{chunkId}/commit", CommitAsync)
+            .RequireRole(StoreRole.Writer)
+            .Describe("commitChunk", "Commit a chunk that is stored on nodes")
+            .Takes<CommitBody>(
+                $$"""
+                {"node_urls":["http://localhost:8081","http://localhost:8082","http://localhost:8083"],"checksum":"sha256:9f86d081...",
+                 "size_bytes":2097152,"video_id":"{{VideoId}}","sequence_num":0}
+                """
+            )
+            .Returns<CommitAnswer>(200, "A majority of `node_urls` has the chunk, and the consensus has chosen this location.")
+            .WithExample(
+                """{"success":true,"committed_nodes":["http://localhost:8081","http://localhost:8082"],"message":"Chunk committed"}"""
+            )
+            .Returns<DetailBody>(400, "The body is invalid: see `detail`, and `errors` for each field")
+            .Returns<DetailBody>(409, "Other content is committed under this id");
+        routes
+            .MapGet("/chunk/{chunkId}/fragments", FragmentsAsync)
+            .Describe("listFragments", "List the fragments of an erasure-coded chunk")
+            .Returns<FragmentsBody>(200, "Empty if the chunk is replicated.")
+            .WithExample(
+                $$"""
+                {"chunk_id":"{{VideoId}}-chunk-000","fragments":[{"fragment_id":"{{VideoId}}-chunk-000-frag-0",
+                 "chunk_id":"{{VideoId}}-chunk-000","fragment_index":0,"node_url":"http://localhost:8081","size_bytes":699051,
+                 "checksum":"sha256:2c26b46b...","status":"active","created_at":"2024-11-06T10:30:00Z"}]}
+                """
+            );
+        routes
+            .MapGet("/consensus/{chunkId}", ConsensusAsync)
+            .Describe("getConsensus", "Get a chunk's consensus state")
+            .Returns<ConsensusBody>(200, "The state of the chunk's acceptors.")
+            .WithExample(
+                $$"""
+                {"chunk_id":"{{VideoId}}-chunk-000","promised_ballot":1,"accepted_ballot":1,
+                 "accepted_value":"[\"http://localhost:8081\"]","phase":"committed"}
+                """
+            )
+            .Returns<DetailBody>(404, "`Consensus state not found`");
+        routes
+            .MapMethods("/chunk/{chunkId}", _reads, ReadAsync)
+            .Describe("readCodedChunk", "Read an erasure-coded chunk")
+            .Returns(200, "The chunk, restored from any three of its five fragments.", new("application/octet-stream"))
+            .Returns<DetailBody>(404, "There is no such chunk, or it is replicated: read it from its nodes");
     }
 
     private static async Task<IResult> CommitAsync(string chunkId, HttpContext context, ChunkCommits commits, CancellationToken ct)

@@ -25,20 +25,53 @@ internal sealed partial class NodeRouteJson : JsonSerializerContext;
 
 internal static class NodeRoutes
 {
+    private const string NodeExample = """
+        {"node_url":"http://storage-node-1:8081","node_id":"storage-node-1","status":"healthy",
+         "last_heartbeat":"2024-11-06T10:35:00Z","disk_usage_percent":45.2,"chunk_count":1250,"version":"1.0.0"}
+        """;
+
     private const int MaxId = 128;
     private const int MaxUrl = 512;
     private const int MaxVersion = 64;
 
     public static void MapNodes(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/nodes/register", RegisterAsync).RequireRole(StoreRole.Node);
-        routes.MapPost("/nodes/{nodeId}/heartbeat", HeartbeatAsync).RequireRole(StoreRole.Node);
+        routes
+            .MapPost("/nodes/register", RegisterAsync)
+            .RequireRole(StoreRole.Node)
+            .Describe("registerNode", "Register a node")
+            .Note("The fields can also be sent as a JSON body.")
+            .Query<string>("node_url", "An http or https URL.", required: true)
+            .Query<string>("node_id", required: true)
+            .Query<string>("version")
+            .Returns<RegisteredNode>(200, "The node is registered.")
+            .WithExample("""{"status":"registered","node_id":"storage-node-1","node_url":"http://storage-node-1:8081"}""")
+            .Returns<DetailBody>(400, "`Invalid node_url: ...`")
+            .Returns<DetailBody>(409, "Another running node has this id");
+        routes
+            .MapPost("/nodes/{nodeId}/heartbeat", HeartbeatAsync)
+            .RequireRole(StoreRole.Node)
+            .Describe("sendHeartbeat", "Report that a node is alive")
+            .Takes<HeartbeatBody>("""{"disk_usage_percent":45.2,"chunk_count":1250}""")
+            .Returns<HeartbeatAnswer>(200, "The heartbeat was recorded.")
+            .WithExample("""{"status":"ok","message":"Heartbeat updated for node storage-node-1"}""")
+            .Returns<DetailBody>(404, "`Node not found`");
         routes
             .MapMethods("/nodes/{nodeId}/decommission", [HttpMethods.Post, HttpMethods.Delete], DecommissionAsync)
             .RequireRole(StoreRole.Operator);
-        routes.MapGet("/nodes/healthy", HealthyAsync);
-        routes.MapGet("/nodes/all", AllAsync);
-        routes.MapGet("/nodes/health-summary", SummaryAsync);
+        routes
+            .MapGet("/nodes/healthy", HealthyAsync)
+            .Describe("listHealthyNodes", "List the nodes that accept chunks")
+            .Returns<NodeEntry[]>(200, "The nodes with the most free space come first.", $"[{NodeExample}]");
+        routes
+            .MapGet("/nodes/all", AllAsync)
+            .Describe("listNodes", "List all nodes")
+            .Returns<NodesBody>(200, "`status` is `healthy`, `degraded`, `leaving` or `down`.", $$"""{"nodes":[{{NodeExample}}]}""");
+        routes
+            .MapGet("/nodes/health-summary", SummaryAsync)
+            .Describe("summarizeNodes", "Count the nodes by health")
+            .Returns<HealthSummary>(200, "Nodes that are being decommissioned count as degraded.")
+            .WithExample("""{"healthy":3,"degraded":0,"down":0}""");
     }
 
     /// <summary>Accepts query parameters as documented, or a JSON body as existing nodes send it.</summary>

@@ -1,4 +1,5 @@
 using Storage.Metadata.Http;
+using static Storage.Metadata.MetadataDocument;
 using static Storage.Protocol.ChunkLimits;
 
 namespace Storage.Metadata.Redundancy;
@@ -13,17 +14,69 @@ internal static class RedundancyRoutes
 
     public static void MapRedundancy(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/redundancy/recommend/{videoId}", RecommendAsync);
-        routes.MapPost("/redundancy/override/{videoId}", OverrideAsync).RequireRole(StoreRole.Operator);
-        routes.MapDelete("/redundancy/override/{videoId}", ClearAsync).RequireRole(StoreRole.Operator);
-        routes.MapGet("/redundancy/efficiency", static () => PlainJson.Answer(_efficiency, RedundancyJson.Default.EfficiencyBody));
-        routes.MapGet("/redundancy/config", static () =>
-            PlainJson.Answer(
-                new RedundancyConfigBody(PopularityThreshold, Replicas, DataShards, ParityShards, TotalShards),
-                RedundancyJson.Default.RedundancyConfigBody
+        routes
+            .MapGet("/redundancy/recommend/{videoId}", RecommendAsync)
+            .Describe("recommendRedundancy", "Get the recommended redundancy of a video")
+            .Returns<RecommendationBody>(200, "Replication for popular videos, erasure coding for others.")
+            .WithExample(
+                $$"""
+                {"video_id":"{{VideoId}}","view_count":500,"recommended_mode":"erasure_coding","config":{"mode":"erasure_coding",
+                 "data_shards":3,"parity_shards":2,"total_shards":5,"min_shards_for_recovery":3} }
+                """
+            );
+        routes
+            .MapPost("/redundancy/override/{videoId}", OverrideAsync)
+            .RequireRole(StoreRole.Operator)
+            .Describe("overrideRedundancy", "Override a video's redundancy")
+            .Query<string>("mode", "`replication` or `erasure_coding`.", required: true)
+            .Returns<OverrideBody>(200, "The chunks are converted later.")
+            .WithExample(
+                $$"""
+                {"status":"ok","video_id":"{{VideoId}}","override_mode":"replication","message":"Manual override set to replication"}
+                """
             )
-        );
-        routes.MapGet("/storage/overhead", OverheadAsync);
+            .Returns<DetailBody>(400, "`Invalid mode: ...`");
+        routes
+            .MapDelete("/redundancy/override/{videoId}", ClearAsync)
+            .RequireRole(StoreRole.Operator)
+            .Describe("clearRedundancy", "Remove the override")
+            .Returns<OverrideBody>(200, "Popularity determines the redundancy again.")
+            .WithExample($$"""{"status":"ok","video_id":"{{VideoId}}","message":"Manual override cleared"}""");
+        routes
+            .MapGet("/redundancy/efficiency", static () => PlainJson.Answer(_efficiency, RedundancyJson.Default.EfficiencyBody))
+            .Describe("getEfficiency", "Compare the modes' storage costs")
+            .Returns<EfficiencyBody>(200, "The costs of a chunk of 2 MB.")
+            .WithExample(
+                """
+                {"efficiency":{"replication_overhead_factor":3.0,"erasure_coding_overhead_factor":1.67,"storage_savings_percent":44.4}}
+                """
+            );
+        routes
+            .MapGet("/redundancy/config", static () =>
+                PlainJson.Answer(
+                    new RedundancyConfigBody(PopularityThreshold, Replicas, DataShards, ParityShards, TotalShards),
+                    RedundancyJson.Default.RedundancyConfigBody
+                )
+            )
+            .Describe("getRedundancySettings", "Get the redundancy settings")
+            .Returns<RedundancyConfigBody>(200, "Thresholds and numbers of copies and fragments.")
+            .WithExample(
+                """
+                {"popularity_threshold":1000,"replication_factor":3,"erasure_data_shards":3,"erasure_parity_shards":2,
+                 "erasure_total_shards":5}
+                """
+            );
+        routes
+            .MapGet("/storage/overhead", OverheadAsync)
+            .Describe("getOverhead", "Get the used storage and the savings")
+            .Returns<OverheadBody>(200, "In bytes. The savings are relative to three copies of everything.")
+            .WithExample(
+                """
+                {"replication_chunks":2500,"erasure_coded_chunks":47500,"total_logical_bytes":104857600000,
+                 "total_physical_bytes":186413875200,"storage_savings_percent":42.2,"replication_overhead_bytes":15728640000,
+                 "erasure_overhead_bytes":170685235200}
+                """
+            );
     }
 
     private static async Task<IResult> RecommendAsync(string videoId, RedundancyStore redundancy, CancellationToken ct)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Storage.Metadata.Http;
+using static Storage.Metadata.MetadataDocument;
 
 namespace Storage.Metadata.Videos;
 
@@ -13,13 +14,63 @@ internal static class StoredVideoRoutes
 
     public static void MapVideos(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/video", CreateAsync).RequireRole(StoreRole.Writer, StoreRole.Operator);
-        routes.MapGet("/videos", ListAsync);
-        routes.MapGet("/manifest/{videoId}", ManifestAsync);
-        routes.MapGet("/video/{videoId}/popularity", PopularityAsync);
-        routes.MapPost("/video/{videoId}/view", ViewAsync);
-        routes.MapPatch("/video/{videoId}/status", SetStatusAsync).RequireRole(StoreRole.Writer, StoreRole.Operator);
-        routes.MapDelete("/video/{videoId}", DeleteAsync).RequireRole(StoreRole.Writer, StoreRole.Operator);
+        routes
+            .MapPost("/video", CreateAsync)
+            .RequireRole(StoreRole.Writer, StoreRole.Operator)
+            .Describe("createChunkedVideo", "Announce a video")
+            .Takes<NewVideoBody>("""{"title":"My Video","duration_sec":600}""")
+            .Returns<CreatedVideo>(200, "Upload it to `upload_url`.")
+            .WithExample($$"""{"video_id":"{{VideoId}}","upload_url":"/upload/{{VideoId}}"}""")
+            .Returns<DetailBody>(400, "The body is invalid: see `detail`, and `errors` for each field");
+        routes
+            .MapGet("/videos", ListAsync)
+            .Describe("listChunkedVideos", "List videos, newest first")
+            .Query<int>("limit", "1 to 1000, by default 100.")
+            .Query<int>("offset")
+            .Returns<VideoRow[]>(200, "Without deleted videos and those that belong to accounts.")
+            .WithExample(
+                $$"""
+                [{"video_id":"{{VideoId}}","title":"My Video","duration_sec":600,"status":"active","created_at":"2024-11-06T10:30:00Z",
+                 "total_chunks":60,"chunk_size_bytes":2097152}]
+                """
+            )
+            .Returns<DetailBody>(400, "`Limit must be between 1 and 1000`");
+        routes
+            .MapGet("/manifest/{videoId}", ManifestAsync)
+            .Describe("getChunkManifest", "Get the locations of a video's chunks")
+            .Returns<ManifestBody>(200, "The chunks in playback order, each with its checksum and nodes.")
+            .WithExample(
+                $$"""
+                {"video_id":"{{VideoId}}","title":"My Video","duration_sec":600,"total_chunks":1,"created_at":"2024-11-06T10:30:00Z",
+                 "status":"active","chunks":[{"chunk_id":"{{VideoId}}-chunk-000","sequence_num":0,"size_bytes":2097152,
+                 "checksum":"sha256:9f86d081...","redundancy_mode":"replication","replicas":["http://localhost:8081",
+                 "http://localhost:8082","http://localhost:8083"],"fragments":null}]}
+                """
+            )
+            .Returns<DetailBody>(404, "`Video not found`");
+        routes
+            .MapGet("/video/{videoId}/popularity", PopularityAsync)
+            .Describe("getPopularity", "Get a video's number of views")
+            .Returns<PopularityBody>(200, "0 if the video is unknown.", $$"""{"video_id":"{{VideoId}}","view_count":500}""");
+        routes
+            .MapPost("/video/{videoId}/view", ViewAsync)
+            .Describe("countView", "Count a view")
+            .Returns<StatusMessageBody>(200, "Counted.", $$"""{"status":"ok","message":"View count incremented for {{VideoId}}"}""");
+        routes
+            .MapPatch("/video/{videoId}/status", SetStatusAsync)
+            .RequireRole(StoreRole.Writer, StoreRole.Operator)
+            .Describe("setChunkedVideoStatus", "Change a video's status")
+            .Takes<NewStatusBody>("""{"status":"active"}""")
+            .Returns<VideoStatusBody>(200, "Changed.")
+            .WithExample($$"""{"status":"success","message":"Video status updated to active","video_id":"{{VideoId}}"}""")
+            .Returns<DetailBody>(400, "Not one of `uploading`, `active`, `deleted`")
+            .Returns<DetailBody>(404, "`Video not found`");
+        routes
+            .MapDelete("/video/{videoId}", DeleteAsync)
+            .RequireRole(StoreRole.Writer, StoreRole.Operator)
+            .Describe("deleteChunkedVideo", "Delete a video and its chunks")
+            .Returns(204, "The video was deleted. Its chunks are deleted later.")
+            .Returns<DetailBody>(404, "`Video not found`");
     }
 
     private static async Task<IResult> CreateAsync(HttpContext context, StoredVideoStore videos, CancellationToken ct)

@@ -89,7 +89,7 @@ public sealed record NewVideoBody(
 /// <summary>Extends the V-Stack API: deletions that the platform has not acknowledged yet.</summary>
 public sealed record DeletionsBody(IReadOnlyList<string?>? VideoIds = null);
 
-internal sealed record NewStatusBody(string Status);
+public sealed record NewStatusBody(string Status);
 
 internal sealed record RefusalBody(string? Detail = null);
 

@@ -7,48 +7,11 @@ using VideoPlatform.Management.Limiting;
 
 namespace VideoPlatform.Management.Accounts;
 
-public sealed record AccountRequest(string? Email, string? Password);
-
-public sealed record RegisteredBody(Guid Id, string Email, string ApiKey);
-
-/// <param name="Quota">Videos allowed per day; 0 means no quota.</param>
-/// <param name="UsedQuota">Videos used today.</param>
-public sealed record LoginBody(string Token, Guid UserId, string Email, string ApiKey, int Quota, long UsedQuota);
-
-public sealed record PasswordRequest(string? OldPassword, string? NewPassword);
-
-public sealed record EmailRequest(string? Email, string? Password);
-
-public sealed record CloseRequest(string? Password);
-
-/// <param name="Current">Whether this login made the request.</param>
-public sealed record LoginRow(Guid Id, string Client, bool Current, DateTimeOffset CreatedAt, DateTimeOffset ExpiresAt);
-
-public sealed record LoginsBody(IReadOnlyList<LoginRow> Logins);
-
-[JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
-    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
-)]
-[JsonSerializable(typeof(AccountRequest))]
-[JsonSerializable(typeof(RegisteredBody))]
-[JsonSerializable(typeof(LoginBody))]
-[JsonSerializable(typeof(PasswordRequest))]
-[JsonSerializable(typeof(EmailRequest))]
-[JsonSerializable(typeof(CloseRequest))]
-[JsonSerializable(typeof(LoginsBody))]
-[JsonSerializable(typeof(ApiKeyRequest))]
-[JsonSerializable(typeof(ApiKeyBody))]
-[JsonSerializable(typeof(ApiKeysBody))]
-[JsonSerializable(typeof(DefaultApiKeyBody))]
-[JsonSerializable(typeof(UserBody))]
-[JsonSerializable(typeof(UsersBody))]
-[JsonSerializable(typeof(UserChangeRequest))]
-public sealed partial class AccountJson : JsonSerializerContext;
-
 /// <summary>Routes of <c>/api/v1/auth</c> (Transcoding API).</summary>
-public static class AccountRoutes
+internal static class AccountRoutes
 {
+    private const string CredentialsExample = """{"email":"user@example.com","password":"secure_password_123"}""";
+
     /// <summary>RFC 5321 allows a path of 256 characters, including its angle brackets.</summary>
     private const int MaxEmail = 254;
 
@@ -58,19 +21,65 @@ public static class AccountRoutes
 
     public static void MapAccounts(this IEndpointRouteBuilder routes)
     {
+        routes = routes.Tagged("Accounts", "Accounts, logins and API keys. Admins can manage all accounts.");
         var auth = routes.MapGroup("/api/v1/auth").RequireAuthorization();
-        auth.MapPost("/register", RegisterAsync).AllowAnonymous();
-        auth.MapPost("/login", LoginAsync).AllowAnonymous();
+        auth.MapPost("/register", RegisterAsync)
+            .AllowAnonymous()
+            .Describe("register", "Create an account")
+            .Takes<AccountRequest>(CredentialsExample)
+            .Returns<RegisteredBody>(201, "The account and its API key.")
+            .WithExample($$"""{"id":"{{Example.User}}","email":"user@example.com","api_key":"{{ApiKeyRoutes.DefaultKeyExample}}"}""")
+            .Fails(Problems.EmailTaken);
+        auth.MapPost("/login", LoginAsync)
+            .AllowAnonymous()
+            .Describe("login", "Log in")
+            .Takes<AccountRequest>(CredentialsExample)
+            .Returns<LoginBody>(200, "A token, valid for a day by default.")
+            .WithExample(
+                $$"""
+                {"token":"eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.e30.example","user_id":"{{Example.User}}",
+                 "email":"user@example.com","api_key":"{{ApiKeyRoutes.DefaultKeyExample}}","quota":100,"used_quota":15}
+                """
+            )
+            .Fails(Problems.WrongLogin);
         auth.MapGet("/me", (Caller caller, UserStore users, Quotas quotas, CancellationToken ct) =>
-            UserRoutes.ShowAsync(caller.UserId, users, quotas, ct)
-        );
-        auth.MapPut("/password", ChangePasswordAsync);
-        auth.MapPut("/email", ChangeEmailAsync);
-        auth.MapPost("/close", CloseAsync);
-        auth.MapPost("/logout", LogoutAsync);
-        auth.MapGet("/logins", ListLoginsAsync);
-        auth.MapDelete("/logins", EndLoginsAsync);
-        auth.MapDelete("/logins/{loginId}", EndLoginAsync);
+                UserRoutes.ShowAsync(caller.UserId, users, quotas, ct)
+            )
+            .Describe("getMe", "Get your account and its quota")
+            .Returns<UserBody>(200, "The account.", UserRoutes.UserExample);
+        auth.MapPut("/password", ChangePasswordAsync)
+            .Describe("changePassword", "Change the password")
+            .Takes<PasswordRequest>("""{"old_password":"secure_password_123","new_password":"another_password_456"}""")
+            .Returns(204, "Changed. All logins have ended and the default API key was replaced. Additional API keys stay valid.")
+            .Fails(Problems.WrongLogin);
+        auth.MapPut("/email", ChangeEmailAsync)
+            .Describe("changeEmail", "Change the email address")
+            .Takes<EmailRequest>("""{"email":"new@example.com","password":"secure_password_123"}""")
+            .Returns(204, "Changed.")
+            .Fails(Problems.WrongLogin, Problems.EmailTaken);
+        auth.MapPost("/close", CloseAsync)
+            .Describe("closeAccount", "Delete the account and everything it owns")
+            .Takes<CloseRequest>("""{"password":"secure_password_123"}""")
+            .Returns(204, "The account can no longer sign in. Its videos, uploads and streams are deleted in the background.")
+            .Fails(Problems.WrongLogin, Problems.Forbidden);
+        auth.MapPost("/logout", LogoutAsync)
+            .Describe("logout", "End the login of this token")
+            .Returns(204, "The token is no longer valid.");
+        auth.MapGet("/logins", ListLoginsAsync)
+            .Describe("listLogins", "List the account's active logins")
+            .Returns<LoginsBody>(200, "The logins, newest first.")
+            .WithExample(
+                $$"""
+                {"logins":[{"id":"{{Example.Key}}","client":"curl/8.5.0","current":true,
+                  "created_at":"2025-01-17T09:51:00Z","expires_at":"2025-01-18T09:51:00Z"}]}
+                """
+            );
+        auth.MapDelete("/logins", EndLoginsAsync)
+            .Describe("endLogins", "Log out everywhere")
+            .Returns(204, "All tokens are invalid now, including the one of this request. API keys stay valid.");
+        auth.MapDelete("/logins/{loginId}", EndLoginAsync)
+            .Describe("endLogin", "End one login")
+            .Returns(204, "Its token is no longer valid.");
 
         routes.MapApiKeys();
         routes.MapUsers();

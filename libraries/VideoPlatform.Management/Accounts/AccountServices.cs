@@ -4,7 +4,7 @@ using VideoPlatform.Management.Limiting;
 
 namespace VideoPlatform.Management.Accounts;
 
-public static class AccountServices
+internal static class AccountServices
 {
     public static IServiceCollection AddAccounts(this IServiceCollection services) =>
         services

@@ -25,15 +25,32 @@ public sealed record DefaultApiKeyBody(string ApiKey);
 /// <summary>Routes of <c>/api/v1/api-keys</c> (Transcoding API).</summary>
 internal static class ApiKeyRoutes
 {
+    private const string ApiKeyExample = $$"""
+        "id":"{{Example.Key}}","name":"render farm","shown":"vps_k3Jd","created_at":"2025-01-17T09:51:00Z"
+        """;
+
+    private const string NewApiKeyExample = $$"""{{{ApiKeyExample}},"key":"vps_k3JdExampleExampleExampleExampleExampleExam"}""";
+
+    internal const string DefaultKeyExample = "vpk.0194720e8c107b5e9d3a2f6b1c0e4a71.1.ExampleExampleExample";
+
     private const int MaxName = 100;
 
     public static void MapApiKeys(this IEndpointRouteBuilder routes)
     {
         var keys = routes.MapGroup("/api/v1/api-keys").RequireAuthorization();
-        keys.MapPost("/", CreateAsync);
-        keys.MapGet("/", ListAsync);
-        keys.MapDelete("/{keyId}", RevokeAsync);
-        keys.MapPost("/default/rotate", RotateAsync);
+        keys.MapPost("/", CreateAsync)
+            .Describe("createApiKey", "Create an additional API key")
+            .Takes<ApiKeyRequest>("""{"name":"render farm"}""")
+            .Returns<ApiKeyBody>(201, "The key. Only this response contains it.", NewApiKeyExample)
+            .Fails(Problems.TooManyKeys);
+        keys.MapGet("/", ListAsync)
+            .Describe("listApiKeys", "List the additional API keys")
+            .Returns<ApiKeysBody>(200, "The keys, each with only its first characters.")
+            .WithExample($$"""{"api_keys":[{{{ApiKeyExample}},"last_used_at":"2025-01-17T10:00:00Z"}]}""");
+        keys.MapDelete("/{keyId}", RevokeAsync).Describe("revokeApiKey", "Revoke an API key").Returns(204, "Revoked, on every replica.");
+        keys.MapPost("/default/rotate", RotateAsync)
+            .Describe("rotateDefaultApiKey", "Replace the default API key")
+            .Returns<DefaultApiKeyBody>(200, "The new key. The old one is no longer valid.", $$"""{"api_key":"{{DefaultKeyExample}}"}""");
     }
 
     private static async Task<IResult> CreateAsync(Caller caller, ApiKeyRequest request, ApiKeyStore keys, CancellationToken ct)

@@ -42,14 +42,38 @@ public sealed record UsersBody(IReadOnlyList<UserBody> Users, string? Next);
 public sealed record UserChangeRequest(string? Role, string? Tier, JsonElement DailyQuota);
 
 /// <summary>Routes of <c>/api/v1/users</c>, for admins.</summary>
-public static class UserRoutes
+internal static class UserRoutes
 {
+    internal const string UserExample = $$"""
+        {"id":"{{Example.User}}","email":"user@example.com","role":"user","tier":"default","created_at":"2025-01-17T09:50:00Z",
+         "quota":100,"used_quota":15,"quota_resets_at":"2025-01-18T00:00:00Z"}
+        """;
+
     public static void MapUsers(this IEndpointRouteBuilder routes)
     {
         var users = routes.MapGroup("/api/v1/users").RequireAuthorization(AccountAuthentication.AdminOnly);
-        users.MapGet("/", ListAsync);
-        users.MapGet("/{userId}", GetAsync);
-        users.MapPatch("/{userId}", ChangeAsync);
+        users
+            .MapGet("/", ListAsync)
+            .Describe("listUsers", "List all accounts")
+            .Reads(Parameters.Paging)
+            .Returns<UsersBody>(200, "A page of accounts.")
+            .WithExample(
+                $$"""
+                {"users":[{"id":"{{Example.User}}","email":"user@example.com","role":"user","tier":"default",
+                  "daily_quota":500,"created_at":"2025-01-17T09:50:00Z"}],{{Example.Next}}}
+                """
+            );
+        users
+            .MapGet("/{userId}", GetAsync)
+            .Describe("getUser", "Get an account and its quota")
+            .Returns<UserBody>(200, "The account.", UserExample);
+        users
+            .MapPatch("/{userId}", ChangeAsync)
+            .Describe("changeUser", "Change an account's role, tier or quota")
+            .Note("Absent fields stay unchanged.")
+            .Note("`daily_quota` is a number of videos per day: 0 means no quota, null the default quota.")
+            .Takes<UserChangeRequest>("""{"role":"user","tier":"default","daily_quota":500}""")
+            .Returns<UserBody>(200, "The updated account.", UserExample);
     }
 
     internal static string NameOf(Role role) => role == Role.Admin ? "admin" : "user";

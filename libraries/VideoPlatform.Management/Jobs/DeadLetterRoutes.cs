@@ -5,13 +5,35 @@ namespace VideoPlatform.Management.Jobs;
 /// <summary>Routes of <c>/api/v1/dlq</c>: permanently failed jobs of the caller's videos. Admins see all of them.</summary>
 internal static class DeadLetterRoutes
 {
+    private const string EntryExample = $$"""
+        "id":"{{Example.Entry}}","job_id":"{{Example.Job}}","video_id":"{{Example.Video}}",
+        "category":"media","reason":"The video stream cannot be decoded.","attempts":3,"failed_at":"2025-01-17T10:20:00Z"
+        """;
+
     public static void MapDeadLetters(this IEndpointRouteBuilder routes)
     {
+        routes = routes.Tagged("Dead letters", "Permanently failed jobs of the account's videos. Admins see all of them.");
         var letters = routes.MapGroup("/api/v1/dlq").RequireAuthorization();
-        letters.MapGet("/", ListAsync);
-        letters.MapGet("/{entryId}", GetAsync);
-        letters.MapPost("/{entryId}/retry", RetryAsync);
-        letters.MapDelete("/{entryId}", DeleteAsync);
+        letters
+            .MapGet("/", ListAsync)
+            .Describe("listDeadLetters", "List the dead letters")
+            .Reads(Parameters.Paging)
+            .Returns<DeadLettersBody>(200, "A page of entries.", $$"""{"entries":[{{{EntryExample}}}],{{Example.Next}}}""");
+        letters
+            .MapGet("/{entryId}", GetAsync)
+            .Describe("getDeadLetter", "Get a dead letter with the end of ffmpeg's error output")
+            .Returns<DeadLetterBody>(200, "The entry.")
+            .WithExample(
+                $$"""{{{EntryExample}},"stderr_tail":"Error while decoding stream #0:0: Invalid data found when processing input"}"""
+            );
+        letters
+            .MapPost("/{entryId}/retry", RetryAsync)
+            .Describe("retryDeadLetter", "Run the failed tasks again, with fresh attempts")
+            .Returns<MessageBody>(200, "The job is queued again, and the dead letter was removed.", """{"message":"Job queued again"}""");
+        letters
+            .MapDelete("/{entryId}", DeleteAsync)
+            .Describe("deleteDeadLetter", "Delete a dead letter")
+            .Returns(204, "Deleted. The job remains failed.");
     }
 
     private static async Task<IResult> ListAsync(Caller caller, DeadLetters letters, string? after, int? limit, CancellationToken ct)

@@ -187,4 +187,4 @@ public sealed record DeadLettersBody(IReadOnlyList<DeadLetterBody> Entries, stri
 [JsonSerializable(typeof(MessageBody))]
 [JsonSerializable(typeof(DeadLetterBody))]
 [JsonSerializable(typeof(DeadLettersBody))]
-public sealed partial class JobBodyJson : JsonSerializerContext;
+internal sealed partial class JobBodyJson : JsonSerializerContext;

@@ -17,14 +17,24 @@ internal static class JobOutputRoutes
 {
     public static void MapOutput(this RouteGroupBuilder jobs)
     {
-        string[] reads = [HttpMethods.Get, HttpMethods.Head];
-        foreach (var path in (string[])["/{jobId}/output", "/{jobId}/output/{name}"])
-        {
-            jobs.MapMethods(path, reads, DownloadAsync)
+        Map("/{jobId}/output", "getOutput", "Download a job's output file; for HLS, the playlist");
+        Map("/{jobId}/output/{name}", "getOutputFile", "Download a file that an HLS output's playlist refers to");
+
+        void Map(string path, string id, string summary) =>
+            jobs.MapMethods(path, [HttpMethods.Get, HttpMethods.Head], DownloadAsync)
                 .IsDataPlane()
                 .AllowAnonymous()
-                .WithMetadata(new RouteAccess("an account, or a playback token that allows downloads"));
-        }
+                .WithMetadata(new RouteAccess("an account, or a playback token that allows downloads"))
+                .Describe(id, summary)
+                .Query("token", "A playback token of the video that allows downloads. Replaces the credential.")
+                .Reads(Parameters.Range, Parameters.IfRange, Parameters.IfNoneMatch)
+                .Returns(200, "The whole file.", new("video/mp4"))
+                .WithHeaders(Headers.ETag)
+                .Returns(206, "The requested range.", new("video/mp4"))
+                .WithHeaders(Headers.ETag, Headers.ContentRange)
+                .Returns(304, "The client's copy is current.")
+                .WithHeaders(Headers.ETag)
+                .Fails(Problems.NoOutput, Problems.RangeNotSatisfiable);
     }
 
     private static async Task<IResult> DownloadAsync(

@@ -7,27 +7,77 @@ using VideoPlatform.Management.Videos;
 namespace VideoPlatform.Management.Jobs;
 
 /// <summary>Routes of <c>/api/v1/jobs</c> and <c>/api/v1/videos/{id}/transcode</c>. Other accounts' jobs are answered with 404.</summary>
-public static class JobRoutes
+internal static class JobRoutes
 {
+    private const string ConfigExample = """
+        "resolution":"1080p","output_format":"mp4","codec":"libx264","bitrate":5000000,"preset":"medium"
+        """;
+
+    private const string Head = $$"""
+        "id":"{{Example.Job}}","video_id":"{{Example.Video}}","kind":"transcode","priority":10,"depends_on":[],
+        "created_at":"2025-01-17T09:55:00Z","config":{{{ConfigExample}}}
+        """;
+
+    private const string QueuedExample = $$"""{{{Head}},"status":"queued","progress":0,"attempts":0}""";
+
+    private const string RunningExample =
+        $$"""{{{Head}},"status":"processing","progress":45.5,"attempts":1,"worker_id":"worker-1","started_at":"2025-01-17T10:00:00Z"}""";
+
+    private const string CompletedExample = $$"""
+        {{{Head}},"status":"completed","progress":100,"attempts":1,"started_at":"2025-01-17T10:00:00Z","finished_at":"2025-01-17T10:30:00Z",
+         "output":{"url":"/api/v1/jobs/{{Example.Job}}/output","content_type":"video/mp4","size":75312500,
+                   "sha256":"2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae",
+                   "duration":120.5,"width":1920,"height":1080,"video_codec":"h264","audio_codec":"aac"},
+         "tasks":[{"kind":"plan","status":"done","progress":100,"attempt":1,
+                   "started_at":"2025-01-17T10:00:00Z","finished_at":"2025-01-17T10:00:02Z"}]}
+        """;
+
+    private static readonly string _formats = string.Join(", ", TranscodeFormats.Codecs.Keys.Order(StringComparer.Ordinal));
+
+    private static readonly string _codecs = string.Join(", ", TranscodeFormats.AllCodecs);
+
     public static IServiceCollection AddJobs(this IServiceCollection services) => services.AddSingleton<DownloadConcurrencyLimit>();
 
     public static void MapJobs(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/api/v1/videos/{videoId}/transcode", CreateAsync).RequireAuthorization();
+        routes = routes.Tagged("Jobs", "The processing of uploaded videos, and transcodes on request.");
+        routes
+            .MapPost("/api/v1/videos/{videoId}/transcode", CreateAsync)
+            .RequireAuthorization()
+            .Describe("createJob", "Transcode a video")
+            .Note($"All fields are optional. `output_format` is one of {_formats}; `codec` one of {_codecs},")
+            .Note("if the format and the workers support it; `resolution` 2160p to 240p, never above the source;")
+            .Note("`preset` ultrafast to veryslow; `priority` 0 to 10, where 10 runs first.")
+            .Note("`dependsOn` is an alternative spelling of `depends_on`.")
+            .Reads(Parameters.IdempotencyKey)
+            .Takes<TranscodeRequest>($$"""{{{ConfigExample}},"priority":10}""", optional: true)
+            .Returns<JobBody>(201, "The job.", QueuedExample)
+            .Fails(Problems.MalformedHeader, Problems.StateConflict, Problems.TooManyJobs, Problems.IdempotencyReused);
         var jobs = routes.MapGroup("/api/v1/jobs").RequireAuthorization();
-        jobs.MapGet("/", ListAsync);
-        jobs.MapGet("/{jobId}", GetAsync);
-        jobs.MapDelete("/{jobId}", DeleteAsync);
-        MapMove("cancel", JobTrigger.Cancelled, "Job cancelled");
-        MapMove("pause", JobTrigger.Paused, "Job paused");
-        MapMove("resume", JobTrigger.Resumed, "Job resumed");
+        jobs.MapGet("/", ListAsync)
+            .Describe("listJobs", "List the jobs of the account's videos; admins see all jobs")
+            .Query("status", "Only jobs with this status.", [.. JobLifecycle.Table.Names])
+            .Query<Guid>("videoId", "Only this video's jobs.")
+            .Reads(Parameters.Paging)
+            .Returns<JobsBody>(200, "A page of jobs.", $$"""{"jobs":[{{RunningExample}}],{{Example.Next}}}""");
+        jobs.MapGet("/{jobId}", GetAsync).Describe("getJob", "A job with its tasks").Returns<JobBody>(200, "The job.", CompletedExample);
+        jobs.MapDelete("/{jobId}", DeleteAsync)
+            .Describe("deleteJob", "Delete an ended transcode job and its output")
+            .Returns(204, "Removed.")
+            .Fails(Problems.StateConflict);
+        MapMove("cancel", JobTrigger.Cancelled, "Job cancelled", "Cancel a job and stop its running tasks");
+        MapMove("pause", JobTrigger.Paused, "Job paused", "Pause a job; finished tasks are kept");
+        MapMove("resume", JobTrigger.Resumed, "Job resumed", "Resume a paused job");
         jobs.MapOutput();
         routes.MapDeadLetters();
 
-        void MapMove(string verb, JobTrigger trigger, string done) =>
+        void MapMove(string verb, JobTrigger trigger, string done, string summary) =>
             jobs.MapPost($"/{{jobId}}/{verb}", (string jobId, Caller caller, JobStore store, CancellationToken ct) =>
-                MoveAsync(jobId, caller, store, trigger, done, ct)
-            );
+                    MoveAsync(jobId, caller, store, trigger, done, ct)
+                )
+                .Describe($"{verb}Job", summary)
+                .Returns<MessageBody>(200, "The job is in the requested state.", $$"""{"message":"{{done}}"}""")
+                .Fails(Problems.StateConflict);
     }
 
     /// <returns>The job, or <see langword="null"/> if it is unknown or not the caller's.</returns>

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Diagnostics;
 
 namespace VideoPlatform.Management.Limiting;
 
-public static class LimitServices
+internal static class LimitServices
 {
     public static IServiceCollection AddLimits(this IServiceCollection services)
     {

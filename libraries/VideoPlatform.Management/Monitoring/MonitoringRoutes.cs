@@ -65,7 +65,7 @@ public sealed record QueueBody(long QueueDepth, long DlqDepth);
 internal sealed partial class MonitoringJson : JsonSerializerContext;
 
 /// <summary>Routes of <c>/health</c> and of the Transcoding API's monitoring, which every account can read.</summary>
-public static class MonitoringRoutes
+internal static class MonitoringRoutes
 {
     public static IServiceCollection AddMonitoring(this IServiceCollection services)
     {
@@ -90,14 +90,47 @@ public static class MonitoringRoutes
 
     public static void MapMonitoring(this IEndpointRouteBuilder routes)
     {
+        routes = routes.Tagged("Monitoring", "Metrics and health of the platform.");
         routes.MapHealth();
         var monitoring = routes.MapGroup("/api/v1").RequireAuthorization();
-        monitoring.MapGet("/metrics", async (PlatformSampler sampler, CancellationToken ct) =>
-            PlainJson.Answer(MetricsBody.Of(await sampler.FiguresAsync(ct)), MonitoringJson.Default.MetricsBody)
-        );
-        monitoring.MapGet("/workers/health", WorkersAsync);
-        monitoring.MapGet("/system/health", SystemAsync);
-        monitoring.MapGet("/queue/stats", QueueAsync);
+        monitoring
+            .MapGet("/metrics", async (PlatformSampler sampler, CancellationToken ct) =>
+                PlainJson.Answer(MetricsBody.Of(await sampler.FiguresAsync(ct)), MonitoringJson.Default.MetricsBody)
+            )
+            .Describe("getMetrics", "Get the metrics of the queue, the jobs and the workers")
+            .Returns<MetricsBody>(200, "The metrics. Averages cover the last 24 h.")
+            .WithExample(
+                """
+                {"queue_depth":45,"dlq_depth":3,"active_jobs":10,"total_jobs":1250,"completed_jobs":1180,
+                 "failed_jobs":25,"cancelled_jobs":0,"average_wait_time_seconds":125.5,
+                 "average_process_time_seconds":450.2,"worker_count":4,"healthy_workers":4,
+                 "last_updated":"2025-01-17T10:45:00Z"}
+                """
+            );
+        monitoring
+            .MapGet("/workers/health", WorkersAsync)
+            .Describe("getWorkers", "List the workers")
+            .Returns<WorkersBody>(200, "The workers. `current_job` is null if the job is not the caller's.")
+            .WithExample(
+                $$"""
+                {"workers":[{"worker_id":"worker-1","status":"healthy","last_heartbeat":"2025-01-17T10:44:50Z",
+                  "current_job":"{{Example.Job}}","processed_jobs":125}]}
+                """
+            );
+        monitoring
+            .MapGet("/system/health", SystemAsync)
+            .Describe("getSystemHealth", "Get the active alerts")
+            .Returns<SystemHealthBody>(200, "The status (healthy, warning or critical) and the alerts that cause it.")
+            .WithExample(
+                """
+                {"status":"warning","alerts":[{"severity":"warning","code":"queue-depth",
+                  "message":"145 jobs are queued.","value":145,"threshold":100}]}
+                """
+            );
+        monitoring
+            .MapGet("/queue/stats", QueueAsync)
+            .Describe("getQueue", "Get the depths of the job queue and the dead letter queue")
+            .Returns<QueueBody>(200, "The depths.", """{"queue_depth":45,"dlq_depth":3}""");
     }
 
     private static async Task<IResult> WorkersAsync(Caller caller, PlatformSampler sampler, CancellationToken ct)

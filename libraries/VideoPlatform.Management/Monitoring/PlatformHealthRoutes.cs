@@ -18,19 +18,29 @@ public sealed record ServiceState(
 public sealed record HealthBody(string Status, IReadOnlyList<ServiceState> Services);
 
 /// <summary>Serves the platform's health at <c>/health</c>. Missing workers are no outage: uploads are still accepted.</summary>
-public static class PlatformHealthRoutes
+internal static class PlatformHealthRoutes
 {
+    private static string HealthExample(string status) =>
+        $$"""
+            {"status":"{{status}}","services":[{"name":"videodb","state":"{{status}}","observedAt":"2025-01-17T10:45:00Z"},
+              {"name":"processing-worker","state":"ok","observedAt":"2025-01-17T10:45:00Z"}]}
+            """;
+
     public static void MapHealth(this IEndpointRouteBuilder routes) =>
-        routes.MapMethods("/health", [HttpMethods.Get, HttpMethods.Head], (PlatformHealthMonitor monitor, HttpResponse response) =>
-        {
-            response.Headers.CacheControl = "no-store";
-            var body = monitor.Current;
-            return PlainJson.Answer(
-                body,
-                MonitoringJson.Default.HealthBody,
-                statusCode: body.Status is ComponentState.Ok or ComponentState.Degraded ? Status200OK : Status503ServiceUnavailable
-            );
-        });
+        routes
+            .MapMethods("/health", [HttpMethods.Get, HttpMethods.Head], (PlatformHealthMonitor monitor, HttpResponse response) =>
+            {
+                response.Headers.CacheControl = "no-store";
+                var body = monitor.Current;
+                return PlainJson.Answer(
+                    body,
+                    MonitoringJson.Default.HealthBody,
+                    statusCode: body.Status is ComponentState.Ok or ComponentState.Degraded ? Status200OK : Status503ServiceUnavailable
+                );
+            })
+            .Describe("getHealth", "Get the health of the platform and its components")
+            .Returns<HealthBody>(200, "The platform is healthy.", HealthExample("ok"))
+            .Returns<HealthBody>(503, "A required component is down, or no check has run yet.", HealthExample("down"));
 }
 
 /// <summary>Checks Upload.Api's dependencies and the workers.</summary>

@@ -5,7 +5,7 @@ using Lifecycle.Store.Monitoring;
 namespace VideoPlatform.Management.Monitoring;
 
 /// <summary>Exposes the sampled metrics as gauges. All replicas report the same platform-wide values, so do not sum them.</summary>
-public static class PlatformMeter
+internal static class PlatformMeter
 {
     internal static void Register(IMeterFactory factory, PlatformSampler sampler)
     {

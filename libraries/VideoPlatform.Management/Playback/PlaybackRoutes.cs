@@ -40,18 +40,46 @@ public sealed record PlaybackTokenBody(
 [JsonSerializable(typeof(SigningKeyRequest))]
 [JsonSerializable(typeof(SigningKeyBody))]
 [JsonSerializable(typeof(SigningKeysBody))]
-public sealed partial class PlaybackBodyJson : JsonSerializerContext;
+internal sealed partial class PlaybackBodyJson : JsonSerializerContext;
 
 /// <summary>Issues tokens for private videos, and manages the keys with which owners sign their own.</summary>
-public static class PlaybackRoutes
+internal static class PlaybackRoutes
 {
+    private const string TokenExample = "eyJhbGciOiJFUzI1NiJ9.e30.example";
+
     private const int DefaultSeconds = 3600;
 
     private const int MinSeconds = 60;
 
     public static void MapPrivatePlayback(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/api/v1/videos/{videoId}/playback-tokens", IssueAsync).RequireAuthorization();
+        routes = routes.Tagged(
+            "Private playback",
+            "Tokens for the viewers of private videos, and the keys that sign them. docs/playback.md describes the tokens."
+        );
+        routes
+            .MapPost("/api/v1/videos/{videoId}/playback-tokens", IssueAsync)
+            .RequireAuthorization()
+            .Describe("createPlaybackToken", "Create a token for a private video")
+            .Note("The token is valid until it expires or its key is revoked: see the key `playback-tokens` in the list of keys.")
+            .Takes<PlaybackTokenRequest>(
+                """
+                {"expires_in":3600,"max_height":720,"addresses":["203.0.113.0/24"],"referrers":["example.com"],"download":false}
+                """,
+                optional: true
+            )
+            .Returns<PlaybackTokenBody>(201, "The token, and the addresses with it. Players need only the address.")
+            .WithExample(
+                $$"""
+                {"token":"{{TokenExample}}","expires_at":"2025-01-17T11:00:00Z",
+                 "playback":{"hls":"http://127.0.0.1:8080/stream/{{Example.Video}}/manifest?token={{TokenExample}}",
+                             "watch":"http://127.0.0.1:8080/watch/{{Example.Video}}?token={{TokenExample}}",
+                             "embed":"http://127.0.0.1:8080/embed/{{Example.Video}}?token={{TokenExample}}"},
+                 "poster":"http://127.0.0.1:8080/stream/{{Example.Video}}/poster?token={{TokenExample}}",
+                 "storyboard":"http://127.0.0.1:8080/stream/{{Example.Video}}/storyboard.vtt?token={{TokenExample}}"}
+                """
+            )
+            .Fails(Problems.Forbidden);
         routes.MapSigningKeys();
     }
 

@@ -22,6 +22,15 @@ public sealed record SigningKeysBody(IReadOnlyList<SigningKeyBody> SigningKeys);
 /// <summary>Routes of <c>/api/v1/signing-keys</c>.</summary>
 internal static class SigningKeyRoutes
 {
+    private const string PublicKeyExample =
+        "-----BEGIN PUBLIC KEY-----\\nMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEexampleexampleexample\\n-----END PUBLIC KEY-----";
+
+    private const string PrivateKeyExample = "-----BEGIN PRIVATE KEY-----\\nMIGHAgEAMBMGByqGSM49exampleexample\\n-----END PRIVATE KEY-----";
+
+    private const string SigningKeyExample = $$"""
+        "id":"{{Example.Key}}","name":"shop","algorithm":"ES256","created_at":"2025-01-17T09:51:00Z","public_key":"{{PublicKeyExample}}"
+        """;
+
     private const int MaxName = 100;
 
     /// <summary>The object identifier of P-256. Other curves have keys of the same size.</summary>
@@ -30,9 +39,18 @@ internal static class SigningKeyRoutes
     public static void MapSigningKeys(this IEndpointRouteBuilder routes)
     {
         var keys = routes.MapGroup("/api/v1/signing-keys").RequireAuthorization();
-        keys.MapPost("/", CreateAsync);
-        keys.MapGet("/", ListAsync);
-        keys.MapDelete("/{signingKeyId}", RevokeAsync);
+        keys.MapPost("/", CreateAsync)
+            .Describe("createSigningKey", "Add a key with which your own server signs playback tokens")
+            .Takes<SigningKeyRequest>("""{"name":"shop"}""")
+            .Returns<SigningKeyBody>(201, "The key. If the request had no `public_key`, this response alone contains the private key.")
+            .WithExample($$"""{{{SigningKeyExample}},"private_key":"{{PrivateKeyExample}}"}""")
+            .Fails(Problems.TooManySigningKeys);
+        keys.MapGet("/", ListAsync)
+            .Describe("listSigningKeys", "List the account's signing keys")
+            .Returns<SigningKeysBody>(200, "The keys, oldest first.", $$"""{"signing_keys":[{{{SigningKeyExample}}}]}""");
+        keys.MapDelete("/{signingKeyId}", RevokeAsync)
+            .Describe("revokeSigningKey", "Revoke a signing key")
+            .Returns(204, "Revoked. Tokens that it signed stop working within 60 s.");
     }
 
     private static async Task<IResult> CreateAsync(Caller caller, SigningKeyRequest request, SigningKeyStore keys, CancellationToken ct)

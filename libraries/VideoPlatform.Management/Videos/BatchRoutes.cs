@@ -25,13 +25,21 @@ internal sealed partial class BatchJson : JsonSerializerContext;
 /// <c>POST /api/v1/videos/batch</c>. Runs the route of a single video for each one, so that the rules and answers are the same. Each change
 /// is a transaction of its own, and the whole request can be repeated.
 /// </summary>
-public static class BatchRoutes
+internal static class BatchRoutes
 {
     private const int MaxIds = 100;
     private const string Video = "/api/v1/videos/{videoId}";
 
     public static void MapVideoBatch(this IEndpointRouteBuilder routes) =>
-        routes.MapPost("/api/v1/videos/batch", ChangeAsync).RequireAuthorization();
+        routes
+            .MapPost("/api/v1/videos/batch", ChangeAsync)
+            .RequireAuthorization()
+            .Describe("changeVideos", "Change, delete or restore up to 100 videos")
+            .Note("Send `set` to change fields as with PATCH, or `action`: `delete` or `restore`.")
+            .Note("Each video is changed on its own, so some can succeed while others fail.")
+            .Takes<BatchRequest>($$"""{"ids":["{{Example.Video}}"],"set":{"visibility":"public"} }""")
+            .Returns<BatchBody>(200, "What became of each video.")
+            .WithExample($$"""{"results":[{"id":"{{Example.Video}}","status":404,"detail":"There is no such video."}]}""");
 
     private static async Task<IResult> ChangeAsync(
         BatchRequest request,

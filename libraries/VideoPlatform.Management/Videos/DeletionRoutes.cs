@@ -3,7 +3,7 @@ using Lifecycle.Store.Descriptions;
 namespace VideoPlatform.Management.Videos;
 
 /// <summary>Deletes videos, lists the deleted ones and restores them. Clients see a deleted video nowhere else.</summary>
-public static class DeletionRoutes
+internal static class DeletionRoutes
 {
     /// <summary>The status of a deleted video in its list.</summary>
     public const string Deleted = "deleted";
@@ -14,8 +14,15 @@ public static class DeletionRoutes
     public static void MapVideoDeletion(this IEndpointRouteBuilder routes)
     {
         var videos = routes.MapGroup("/api/v1/videos").RequireAuthorization();
-        videos.MapDelete("/{videoId}", DeleteAsync);
-        videos.MapPost("/{videoId}/restore", RestoreAsync);
+        videos
+            .MapDelete("/{videoId}", DeleteAsync)
+            .Describe("deleteVideo", "Delete a video and everything made from it")
+            .Returns(204, "Deleted. Caches drop it within 60 s. It can be restored for `Videos:UndoHours`, by default 24 hours.");
+        videos
+            .MapPost("/{videoId}/restore", RestoreAsync)
+            .Describe("restoreVideo", "Undo the deletion of a video")
+            .Returns<VideoBody>(200, "The video. If it was still being processed when it was deleted, its processing starts again.")
+            .WithExample(VideoExamples.Video);
     }
 
     /// <summary>Answers <c>GET /api/v1/videos?status=deleted</c>.</summary>

@@ -52,12 +52,27 @@ public sealed record PublicVideoBody(
 public sealed record PublicVideosBody(IReadOnlyList<PublicVideoBody> Videos, string? Next);
 
 /// <summary><c>/api/v1/public/videos</c>: what videos show to everyone, without an account.</summary>
-public static class PublicVideoRoutes
+internal static class PublicVideoRoutes
 {
+    private const string VideoExample =
+        $$"""{{{VideoExamples.PublicFacts}},"status":"ready","created_at":"2025-01-17T09:55:00Z","ready_at":"2025-01-17T10:30:00Z"}""";
+
     public static void MapPublicVideos(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/api/v1/public/videos", ListAsync).AllowAnonymous();
-        routes.MapGet("/api/v1/public/videos/{videoId}", GetAsync).AllowAnonymous();
+        routes = routes.Tagged("Public videos", "What videos show to everyone, without an account.");
+        routes
+            .MapGet("/api/v1/public/videos", ListAsync)
+            .AllowAnonymous()
+            .Describe("listPublicVideos", "List the videos that can be played and are public, newest first")
+            .Reads(VideoRoutes.Search, VideoRoutes.Tag)
+            .Reads(Parameters.Paging)
+            .Returns<PublicVideosBody>(200, "A page of videos.", $$"""{"videos":[{{VideoExample}}],{{Example.Next}}}""");
+        routes
+            .MapGet("/api/v1/public/videos/{videoId}", GetAsync)
+            .AllowAnonymous()
+            .Describe("getPublicVideo", "A public or unlisted video, or a private one with a playback token")
+            .Query("token", "A playback token, which the addresses in the answer then contain.")
+            .Returns<PublicVideoBody>(200, "The video.", VideoExample);
     }
 
     /// <summary>Lists the videos that can be played and that their owners have made public.</summary>

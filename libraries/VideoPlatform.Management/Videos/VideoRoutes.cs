@@ -1,166 +1,28 @@
-using System.Text.Json.Nodes;
+using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Edge;
 using Microsoft.AspNetCore.Mvc;
-using VideoPlatform.Media;
 
 namespace VideoPlatform.Management.Videos;
 
-/// <summary>A video. Duration, picture size, codec and bit rate are present once the file has been analyzed.</summary>
-/// <param name="Duration">Seconds.</param>
-/// <param name="Bitrate">Average bit rate of the source file in bit/s.</param>
-/// <param name="Status">pending, processing, ready or failed; deleted in the list of deleted videos.</param>
-/// <param name="Edge">The copy on the chunk store's nodes: none, placing, ready or failed.</param>
-public sealed record VideoBody(
-    Guid Id,
-    string? Filename,
-    long? Size,
-    double? Duration,
-    int? Width,
-    int? Height,
-    string? Codec,
-    long? Bitrate,
-    string Status,
-    string? Category,
-    string? Reason,
-    DateTimeOffset CreatedAt,
-    DateTimeOffset UpdatedAt,
-    string? Edge
-)
-{
-    /// <summary>The name of the uploaded file until the owner sets a title.</summary>
-    public required string Title { get; init; }
-
-    public required string Description { get; init; }
-
-    public required IReadOnlyList<string> Tags { get; init; }
-
-    /// <summary>A BCP 47 tag, such as pt-BR.</summary>
-    public string? Language { get; init; }
-
-    /// <summary>The owner's own data, which the platform only stores.</summary>
-    public required JsonObject Metadata { get; init; }
-
-    /// <summary>public (listed for everyone), unlisted (for everyone who has the address) or private.</summary>
-    public required string Visibility { get; init; }
-
-    public DateTimeOffset? ReadyAt { get; init; }
-
-    /// <summary>Present once the video is ready.</summary>
-    public IReadOnlyList<RenditionSummary>? Renditions { get; init; }
-
-    public required PlaybackAddresses Playback { get; init; }
-
-    /// <summary>The address of a playlist that plays before the video is ready. Present while there is one.</summary>
-    public string? Playable { get; init; }
-
-    /// <summary>The address of a picture, once the video is ready.</summary>
-    public string? Poster { get; init; }
-
-    /// <summary>The address of a WebVTT file with preview pictures, once the video is ready.</summary>
-    public string? Storyboard { get; init; }
-
-    /// <summary>The files that transcode jobs made.</summary>
-    public required IReadOnlyList<DownloadBody> Downloads { get; init; }
-
-    /// <summary>
-    /// Only in the results of a search: plain text that matches, with U+0002 before and U+0003 after each word that was found.
-    /// </summary>
-    public string? Highlight { get; init; }
-
-    /// <summary>Only of a deleted video.</summary>
-    public DateTimeOffset? DeletedAt { get; init; }
-
-    /// <summary>
-    /// The answer to an upload. It is always pending, even if a worker has started, so that a repeated request gets the same.
-    /// </summary>
-    public static VideoBody Accepted(VideoDetails video, HttpRequest request) =>
-        Of(video with { Served = null, Files = [], IsPlayable = false }, request) with
-        {
-            Status = VideoLifecycle.StatusOf(VideoState.Uploaded),
-            Category = null,
-            Reason = null,
-            Edge = null,
-        };
-
-    /// <param name="request">The addresses begin with the origin that it was sent to.</param>
-    /// <param name="query">Appended to the addresses for playback: empty, or <c>?token=...</c>.</param>
-    public static VideoBody Of(VideoDetails video, HttpRequest request, string query = "")
-    {
-        var addresses = VideoAddresses.Of(video, request, query);
-        var source = video.Media is { } media ? JsonSerializer.Deserialize(media, VideoJson.Default.SourceFacts) : null;
-        return new VideoBody(
-            video.Id,
-            video.FileName,
-            video.Bytes,
-            null,
-            null,
-            null,
-            null,
-            null,
-            VideoLifecycle.StatusOf(video.State),
-            video.FailureCategory,
-            video.FailureReason,
-            video.CreatedAt,
-            video.UpdatedAt,
-            video.Edge.ToString().ToLowerInvariant()
-        )
-        {
-            Title = video.Title,
-            Description = video.Fields.Description,
-            Tags = video.Fields.Tags,
-            Language = video.Fields.Language,
-            Metadata = JsonNode.Parse(video.Fields.Metadata)!.AsObject(),
-            Visibility = video.Fields.Visibility,
-            ReadyAt = video.Served?.ReadyAt,
-            Renditions = video.Served?.Renditions,
-            Playback = addresses.Playback,
-            Playable = video.IsPlayable ? VideoAddresses.Early(video.Id, request, query) : null,
-            Poster = addresses.Poster,
-            Storyboard = addresses.Storyboard,
-            Downloads = [.. video.Files.Select(file => DownloadBody.Of(file, request))],
-            DeletedAt = video.State == VideoState.Deleted ? video.UpdatedAt : null,
-        }.With(source);
-    }
-
-    /// <summary>Adds what was read from the source, if anything.</summary>
-    public VideoBody With(SourceFacts? source) =>
-        source is null
-            ? this
-            : this with
-            {
-                Duration = source.DurationSeconds,
-                Width = source.Width,
-                Height = source.Height,
-                Codec = source.VideoCodec,
-                Bitrate = source.DurationSeconds > 0 && Size is { } bytes ? (long)(bytes * 8 / source.DurationSeconds) : null,
-            };
-}
-
-/// <param name="Next">The value of `after` for the next page; absent on the last page.</param>
-public sealed record VideosBody(IReadOnlyList<VideoBody> Videos, string? Next)
-{
-    /// <summary>The number of videos on all pages. Above 1,000 it is an estimate.</summary>
-    public long? Total { get; init; }
-}
-
-[JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
-    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
-)]
-[JsonSerializable(typeof(VideoBody))]
-[JsonSerializable(typeof(VideosBody))]
-[JsonSerializable(typeof(SourceFacts))]
-[JsonSerializable(typeof(VideoChangeRequest))]
-[JsonSerializable(typeof(VideoHistoryBody))]
-[JsonSerializable(typeof(PublicVideoBody))]
-[JsonSerializable(typeof(PublicVideosBody))]
-public sealed partial class VideoJson : JsonSerializerContext;
-
 /// <summary><c>/api/v1/videos</c>: an account's videos, or all videos for an admin. Another account's video gets 404.</summary>
-public static class VideoRoutes
+internal static class VideoRoutes
 {
+    internal static readonly ParameterDoc Search = new(
+        "q",
+        "query",
+        "Words in title, description and tags. `\"a phrase\"`, `or` and `-without` work as in web search engines. "
+            + "The last word can be incomplete, unless it is in quotes."
+    );
+
+    internal static readonly ParameterDoc Tag = new(
+        "tag",
+        "query",
+        "Only videos with this tag. Can be repeated: then they have all of the tags.",
+        typeof(string[])
+    );
+
     private static readonly TimeSpan _fillEvery = TimeSpan.FromSeconds(5);
 
     public static IServiceCollection AddVideos(this IServiceCollection services)
@@ -171,14 +33,78 @@ public static class VideoRoutes
 
     public static void MapVideos(this IEndpointRouteBuilder routes)
     {
+        routes = routes.Tagged("Videos", "An account's videos.");
         var videos = routes.MapGroup("/api/v1/videos").RequireAuthorization();
-        videos.MapGet("/", ListAsync);
-        videos.MapGet("/{videoId}", GetAsync);
-        videos.MapPatch("/{videoId}", ChangeAsync);
-        videos.MapGet("/{videoId}/conformance", ConformanceAsync);
-        videos.MapGet("/{videoId}/history", VideoHistory.GetAsync);
-        videos.MapPut("/{videoId}/edge", AskForEdgeAsync);
-        videos.MapDelete("/{videoId}/edge", RefuseEdgeAsync);
+        videos
+            .MapGet("/", ListAsync)
+            .Describe("listVideos", "List the account's videos; an admin gets all videos")
+            .Note("The addresses of the account's private videos contain a playback token, which is valid for four hours.")
+            .Reads(Search)
+            .Query(
+                "status",
+                "Only videos with this status. `deleted` lists those that can be restored, and ignores other filters and `sort`.",
+                ["pending", "processing", "ready", "failed", DeletionRoutes.Deleted]
+            )
+            .Query("visibility", "Only videos with this visibility.", [.. VideoPatch.Visibilities])
+            .Reads(Tag)
+            .Query<DateTimeOffset>("created_after", "Only videos that are newer.")
+            .Query<DateTimeOffset>("created_before", "Only videos that are older.")
+            .Query(
+                "sort",
+                "Default: `-created_at`, the newest first. `relevance` needs `q`.",
+                ["-created_at", "created_at", "title", "-updated_at", "relevance"]
+            )
+            .Query("after", "The `next` of the previous page, with the same `sort`. Default: the first page.")
+            .Reads(Parameters.Limit)
+            .Returns<VideosBody>(200, "A page of videos.", $$"""{"videos":[{{VideoExamples.Video}}],{{Example.Next}},"total":21}""");
+        videos
+            .MapGet("/{videoId}", GetAsync)
+            .Describe("getVideo", "A video")
+            .Reads(Parameters.IfNoneMatch)
+            .Returns<VideoBody>(200, "The video. Duration, picture size, codec and bit rate are present once the file has been analyzed.")
+            .WithExample(VideoExamples.Video)
+            .WithHeaders(Headers.ETag)
+            .Returns(304, "The client has the current version.")
+            .WithHeaders(Headers.ETag);
+        videos
+            .MapPatch("/{videoId}", ChangeAsync)
+            .Describe("changeVideo", "Change what describes a video, and who can see it")
+            .Note("A JSON Merge Patch (RFC 7396): absent fields stay unchanged, and null resets a field.")
+            .Note("`application/merge-patch+json` is accepted too.")
+            .Reads(Parameters.IfMatch)
+            .Takes<VideoChangeRequest>("""{"title":"Holiday","tags":["holiday","sea"],"metadata":{"course":12},"visibility":"unlisted"}""")
+            .Returns<VideoBody>(200, "The changed video.", VideoExamples.Video)
+            .WithHeaders(Headers.ETag)
+            .Fails(Problems.PreconditionFailed);
+        videos
+            .MapGet("/{videoId}/conformance", ConformanceAsync)
+            .Describe("getConformance", "The checks that the served version passed")
+            .Returns<ConformanceReport>(200, "The report.")
+            .WithExample("""{"checks":[{"name":"segments-decode","passed":true,"detail":"All segments of 4 renditions."}]}""")
+            .Fails(Problems.NotReady);
+        videos
+            .MapGet("/{videoId}/history", VideoHistory.GetAsync)
+            .Describe("getVideoHistory", "When the video had which status")
+            .Returns<VideoHistoryBody>(200, "The history.")
+            .WithExample(
+                """
+                {"transitions":[{"status":"pending","at":"2025-01-17T09:55:00Z"},
+                                {"status":"processing","at":"2025-01-17T09:55:01Z"},
+                                {"status":"ready","at":"2025-01-17T10:30:00Z"}]}
+                """
+            );
+        videos
+            .MapPut("/{videoId}/edge", AskForEdgeAsync)
+            .Describe("placeEdgeCopy", "Copy the video's segments to the chunk store's nodes")
+            .Returns<VideoBody>(202, "The copy exists or is being created; see `edge`. A failed copy is started again.")
+            .WithExample(VideoExamples.Video.Replace("\"edge\":\"none\"", "\"edge\":\"placing\""))
+            .Fails(Problems.NotReady, Problems.PrivateVideo);
+        videos
+            .MapDelete("/{videoId}/edge", RefuseEdgeAsync)
+            .Describe("removeEdgeCopy", "Remove the copy on the chunk store's nodes and keep the segments in S3 only")
+            .Returns(204, "The copy is no longer read, and is being removed. Popularity does not create a new one.");
+        routes.MapVideoDeletion();
+        routes.MapVideoBatch();
     }
 
     private static async Task<IResult> ListAsync(

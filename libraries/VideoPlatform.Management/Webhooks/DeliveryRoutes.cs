@@ -6,12 +6,43 @@ namespace VideoPlatform.Management.Webhooks;
 /// <summary>Routes that list, replay and test a webhook's deliveries.</summary>
 internal static class DeliveryRoutes
 {
+    private const string DeliveryExample = $$"""
+        "id":"{{Example.Delivery}}","webhook_id":"{{Example.Webhook}}","event":"job.completed","created_at":"2025-01-17T10:30:00Z"
+        """;
+
+    private const string PendingExample =
+        $$"""{{{DeliveryExample}},"status":"pending","attempt_count":0,"next_attempt_at":"2025-01-17T10:30:00Z"}""";
+
+    private const string DeliveredExample =
+        $$"""{{DeliveryExample}},"status":"delivered","attempt_count":1,"ended_at":"2025-01-17T10:30:01Z","response_status":200""";
+
     public static void MapDeliveries(this IEndpointRouteBuilder webhooks)
     {
-        webhooks.MapPost("/{webhookId}/test", TestAsync);
-        webhooks.MapGet("/{webhookId}/deliveries", ListAsync);
-        webhooks.MapGet("/{webhookId}/deliveries/{deliveryId}", GetAsync);
-        webhooks.MapPost("/{webhookId}/deliveries/{deliveryId}/replay", ReplayAsync);
+        webhooks
+            .MapPost("/{webhookId}/test", TestAsync)
+            .Describe("testWebhook", "Send a webhook.test event, even to a disabled webhook")
+            .Returns<DeliveryBody>(202, "The delivery.", PendingExample.Replace("job.completed", WebhookEvents.Test));
+        webhooks
+            .MapGet("/{webhookId}/deliveries", ListAsync)
+            .Describe("listDeliveries", "List a webhook's deliveries")
+            .Query("status", "Only deliveries with this status.", [.. DeliveryLifecycle.Table.Names])
+            .Reads(Parameters.Paging)
+            .Returns<DeliveriesBody>(200, "A page of deliveries.", $$"""{"deliveries":[{{{DeliveredExample}}}],{{Example.Next}}}""");
+        webhooks
+            .MapGet("/{webhookId}/deliveries/{deliveryId}", GetAsync)
+            .Describe("getDelivery", "A delivery, with its payload and attempts")
+            .Returns<DeliveryBody>(200, "The delivery.")
+            .WithExample(
+                $$"""
+                {{{DeliveredExample}},"payload":{{WebhookEventDocs.JobCompleted}},
+                 "attempts":[{"at":"2025-01-17T10:30:01Z","response_status":200,"latency_ms":42}]}
+                """
+            );
+        webhooks
+            .MapPost("/{webhookId}/deliveries/{deliveryId}/replay", ReplayAsync)
+            .Describe("replayDelivery", "Send a delivery again")
+            .Returns<DeliveryBody>(202, "The delivery.", PendingExample)
+            .Fails(Problems.StateConflict);
     }
 
     /// <summary>Sends a test event, even to a disabled webhook, so that its receiver can be tested before it is enabled again.</summary>

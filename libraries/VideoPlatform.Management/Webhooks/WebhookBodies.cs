@@ -93,4 +93,4 @@ public sealed record DeliveriesBody(IReadOnlyList<DeliveryBody> Deliveries, stri
 [JsonSerializable(typeof(WebhooksBody))]
 [JsonSerializable(typeof(DeliveryBody))]
 [JsonSerializable(typeof(DeliveriesBody))]
-public sealed partial class WebhookBodyJson : JsonSerializerContext;
+internal sealed partial class WebhookBodyJson : JsonSerializerContext;

@@ -1,6 +1,5 @@
 using Lifecycle.Contracts.Webhooks;
 using Lifecycle.Store.Webhooks;
-using VideoPlatform.Management.OpenApi;
 
 namespace VideoPlatform.Management.Webhooks;
 
@@ -12,10 +11,9 @@ public sealed record EventBody<T>(string Event, DateTimeOffset Timestamp, T Data
 /// <summary>All events, each with an example of its payload.</summary>
 public static class WebhookEventDocs
 {
-    internal const string JobCompleted = $$"""
-        {"event":"job.completed","timestamp":"2025-01-17T10:30:00Z",
-         "data":{{{Job}},"status":"completed","progress":100,"finished_at":"2025-01-17T10:30:00Z"} }
-        """;
+    internal const string JobCompleted = $$"""{"event":"job.completed","timestamp":"2025-01-17T10:30:00Z","data":{{Completed}}}""";
+
+    private const string Completed = $$"""{{{Job}},"status":"completed","progress":100,"finished_at":"2025-01-17T10:30:00Z"}""";
 
     private const string Job = $$"""
         "id":"{{Example.Job}}","video_id":"{{Example.Video}}","priority":10,
@@ -30,10 +28,10 @@ public static class WebhookEventDocs
         "id":"launch-2025","title":"The launch","video_id":"{{Example.Video}}"
         """;
 
-    public static IReadOnlyList<EventDoc> All { get; } =
+    public static IReadOnlyList<(string Name, OperationDoc Operation)> All { get; } =
     [
         Of<JobEventData>(WebhookEvents.JobStarted, "A job has started", $$"""{{{Job}},"status":"processing","progress":0}"""),
-        new(WebhookEvents.JobCompleted, "A job has completed", BodyDoc.Json<EventBody<JobEventData>>(JobCompleted)),
+        Of<JobEventData>(WebhookEvents.JobCompleted, "A job has completed", Completed),
         Of<JobEventData>(
             WebhookEvents.JobFailed,
             "A job has failed permanently",
@@ -103,7 +101,18 @@ public static class WebhookEventDocs
         Of<WebhookTestData>(WebhookEvents.Test, "A test event, requested with POST .../test", $$"""{"webhook_id":"{{Example.Webhook}}"}"""),
     ];
 
-    private static EventDoc Of<T>(string name, string summary, string data)
-        where T : class =>
-        new(name, summary, BodyDoc.Json<EventBody<T>>($$"""{"event":"{{name}}","timestamp":"2025-01-17T10:30:00Z","data":{{data}}}"""));
+    private static (string, OperationDoc) Of<T>(string name, string summary, string data)
+        where T : class
+    {
+        var operation = new OperationDoc($"on_{name.Replace('.', '_')}", summary, HttpMethods.Post)
+            .Header("X-Webhook-Event", "The event's name, as in the body.", required: true)
+            .Header("X-Webhook-Signature", "sha256=HEX: HMAC-SHA256 of the body's bytes under the webhook's secret.", required: true)
+            .Header("webhook-id", "The delivery's id. It is the same in every attempt, so that receivers can detect duplicates.", true)
+            .Header("webhook-timestamp", "The attempt's time, in seconds since 1970.", required: true)
+            .Header("webhook-signature", "v1,BASE64: HMAC-SHA256 of id.timestamp.body (Standard Webhooks).", required: true)
+            .Takes<EventBody<T>>($$"""{"event":"{{name}}","timestamp":"2025-01-17T10:30:00Z","data":{{data}}}""")
+            .Returns(new("2XX", "Received. After any other status, the delivery is retried with increasing delays."))
+            .Returns(410, "The receiver no longer exists. The webhook is disabled.");
+        return (name, operation);
+    }
 }

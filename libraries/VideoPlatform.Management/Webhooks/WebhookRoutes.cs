@@ -4,21 +4,65 @@ using Lifecycle.Store.Webhooks;
 namespace VideoPlatform.Management.Webhooks;
 
 /// <summary>Routes of <c>/api/v1/webhooks</c>. Other accounts' webhooks are answered with 404. A generated secret is shown once.</summary>
-public static class WebhookRoutes
+internal static class WebhookRoutes
 {
+    private const string RequestExample = """
+        {"url":"https://your-app.example/webhooks",
+         "events":{"job_started":true,"job_completed":true,"job_failed":true,"job_progress":false,"video_uploaded":true},
+         "secret":"your-webhook-secret"}
+        """;
+
+    private static readonly string _eventsExample = string.Join(
+        ',',
+        WebhookEvents.Keys.Select(key =>
+            $"\"{key}\":{(key is "job_progress" || key.StartsWith("video_r", StringComparison.Ordinal) ? "false" : "true")}"
+        )
+    );
+
+    private static readonly string _webhookExample = $$"""
+        {"id":"{{Example.Webhook}}","url":"https://your-app.example/webhooks","events":{{{_eventsExample}}},"is_active":true,
+         "created_at":"2025-01-17T10:00:00Z"}
+        """;
+
     private const int MaxUrl = 2048;
 
     private const int MaxSecret = 256;
 
     public static void MapWebhooks(this IEndpointRouteBuilder routes)
     {
+        routes = routes.Tagged("Webhooks", "Webhooks that notify an account of events, and their deliveries.");
         var webhooks = routes.MapGroup("/api/v1/webhooks").RequireAuthorization();
-        webhooks.MapPost("/", CreateAsync);
-        webhooks.MapGet("/", ListAsync);
-        webhooks.MapGet("/{webhookId}", GetAsync);
-        webhooks.MapPatch("/{webhookId}", ChangeAsync);
-        webhooks.MapPut("/{webhookId}", ReplaceAsync);
-        webhooks.MapDelete("/{webhookId}", DeleteAsync);
+        webhooks
+            .MapPost("/", CreateAsync)
+            .Describe("createWebhook", "Create a webhook")
+            .Takes<WebhookRequest>(RequestExample)
+            .Returns<WebhookBody>(201, "The webhook. If the request contains no secret, only this response contains the generated one.")
+            .WithExample(_webhookExample)
+            .Fails(Problems.TooManyWebhooks);
+        webhooks
+            .MapGet("/", ListAsync)
+            .Describe("listWebhooks", "List the account's webhooks")
+            .Query<Guid>("owner", "List the webhooks of this account (admins only).")
+            .Returns<WebhooksBody>(200, "All of them.", $$"""{"webhooks":[{{_webhookExample}}]}""")
+            .Fails(Problems.UnknownUser);
+        webhooks
+            .MapGet("/{webhookId}", GetAsync)
+            .Describe("getWebhook", "A webhook")
+            .Returns<WebhookBody>(200, "The webhook.", _webhookExample);
+        webhooks
+            .MapPatch("/{webhookId}", ChangeAsync)
+            .Describe("changeWebhook", "Change the fields that the body contains")
+            .Takes<WebhookRequest>("""{"events":{"job_progress":false},"is_active":true}""")
+            .Returns<WebhookBody>(200, "The updated webhook.", _webhookExample);
+        webhooks
+            .MapPut("/{webhookId}", ReplaceAsync)
+            .Describe("replaceWebhook", "Replace a webhook; an absent secret is kept")
+            .Takes<WebhookRequest>(RequestExample)
+            .Returns<WebhookBody>(200, "The updated webhook.", _webhookExample);
+        webhooks
+            .MapDelete("/{webhookId}", DeleteAsync)
+            .Describe("deleteWebhook", "Delete a webhook")
+            .Returns(204, "Deleted, with its deliveries.");
         webhooks.MapDeliveries();
     }
 

@@ -2,7 +2,7 @@ using Lifecycle.Store.Webhooks;
 
 namespace VideoPlatform.Management.Webhooks;
 
-public static class WebhookServices
+internal static class WebhookServices
 {
     public static IServiceCollection AddWebhooks(this IServiceCollection services)
     {

@@ -4,7 +4,7 @@ using System.Text;
 namespace VideoPlatform.Management.Webhooks;
 
 /// <summary>Computes the signatures of a delivery over the bytes that are sent.</summary>
-public static class WebhookSignature
+internal static class WebhookSignature
 {
     /// <summary>The Transcoding API's <c>X-Webhook-Signature</c>: signs only the body, with the secret's text as the key.</summary>
     public static string OfBody(ReadOnlySpan<byte> body, string secret) =>

@@ -62,9 +62,13 @@ internal sealed class ServiceSurface : IStartupFilter
         from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods is { Count: > 0 } methods ? methods : ["any"]
         select new Promise($"route {_service} /{path}", method);
 
+    /// <summary>The program, and the library that has routes of Upload.Api.</summary>
+    private static IEnumerable<Assembly> OwnAssemblies() =>
+        _program.GetReferencedAssemblies().Where(name => name.Name == "VideoPlatform.Management").Select(Assembly.Load).Append(_program);
+
     /// <summary>Not those of the media engine, which describe ffprobe's output.</summary>
     private static IEnumerable<Promise> Fields() =>
-        from type in _program.GetTypes()
+        from type in OwnAssemblies().SelectMany(assembly => assembly.GetTypes())
         where type.IsSubclassOf(typeof(JsonSerializerContext)) && !type.FullName!.Contains(".Media.", StringComparison.Ordinal)
         let context = type.GetProperty("Default")!.GetValue(null)
         from json in type.GetProperties().Select(property => property.GetValue(context)).OfType<JsonTypeInfo>()

@@ -1,15 +1,17 @@
+using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Storage.Metadata;
 using Storage.Node;
+using VideoPlatform.OpenApi;
 
 namespace Streaming.Tests.Contract;
 
-/// <summary>Checks that docs/security.md lists every route of the streaming and storage services. They are built, not started.</summary>
+/// <summary>Checks docs/security.md and docs/openapi against the streaming and storage services. They are built, not started.</summary>
 public sealed class RouteTableTests
 {
     [Fact]
-    public async Task Every_route_has_its_row_in_the_table_of_who_may()
+    public async Task Every_route_has_its_row_in_the_table_of_who_may_and_the_OpenAPI_documents_are_current()
     {
         var folder = Directory.CreateTempSubdirectory("routes-");
         await CheckAsync(
@@ -18,18 +20,28 @@ public sealed class RouteTableTests
                 "--ConnectionStrings:videodb=Host=nowhere",
                 "--ConnectionStrings:messaging=amqp://nowhere",
                 "--ConnectionStrings:storage=Endpoint=http://nowhere;AccessKey=a;SecretKey=s;Bucket=b",
-            ])
+            ]),
+            ("streaming-api", new Api.StreamingDocument())
         );
-        await CheckAsync("Storage.Metadata", StorageMetadata.Build(["--ConnectionStrings:storagedb=Host=nowhere"]));
+        await CheckAsync(
+            "Storage.Metadata",
+            StorageMetadata.Build(["--ConnectionStrings:storagedb=Host=nowhere"]),
+            ("storage-metadata", new MetadataDocument())
+        );
         await CheckAsync("Storage.Node", StorageNode.Build([$"--DATA_DIR={folder.FullName}", "--Node:Open=true"]));
         folder.Delete(recursive: true);
     }
 
-    private static async Task CheckAsync(string service, WebApplication app)
+    private static async Task CheckAsync(string service, WebApplication app, (string Name, ApiDocument Document)? api = null)
     {
         await using (app)
         {
-            RouteTable.Check(service, ((IEndpointRouteBuilder)app).DataSources.SelectMany(source => source.Endpoints));
+            using CompositeEndpointDataSource routes = new(((IEndpointRouteBuilder)app).DataSources);
+            RouteTable.Check(service, routes.Endpoints);
+            if (api is var (name, document))
+            {
+                await ApiDocuments.CheckAsync($"docs/openapi/{name}.json", Encoding.UTF8.GetString(await document.BytesAsync(routes)));
+            }
         }
     }
 }

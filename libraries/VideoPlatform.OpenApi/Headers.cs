@@ -1,6 +1,4 @@
-using Microsoft.OpenApi;
-
-namespace VideoPlatform.Management.OpenApi;
+namespace VideoPlatform.OpenApi;
 
 /// <summary>Response headers that the document describes.</summary>
 public static class Headers
@@ -13,7 +11,9 @@ public static class Headers
     public const string ContentRange = "Content-Range";
     public const string WwwAuthenticate = "WWW-Authenticate";
 
-    public static readonly IReadOnlyDictionary<string, string> All = new SortedDictionary<string, string>(StringComparer.Ordinal)
+    public static readonly IReadOnlyList<string> RateLimits = [RateLimit, RateLimitPolicy];
+
+    internal static readonly Dictionary<string, string> All = new()
     {
         [RetryAfter] = "Seconds to wait before retrying the request.",
         [RateLimit] = "What remains of the limit: \"policy\";r=REQUESTS;t=SECONDS until it is fully available again.",
@@ -34,9 +34,4 @@ public static class Headers
         ["Upload-Expires"] = "When an unfinished upload is removed.",
         ["X-Video-Id"] = "The id of the upload's video.",
     };
-
-    public static IOpenApiHeader Reference(string name, OpenApiDocument document) =>
-        All.ContainsKey(name)
-            ? new OpenApiHeaderReference(name, document)
-            : throw new ArgumentException($"{name} is not described.", nameof(name));
 }

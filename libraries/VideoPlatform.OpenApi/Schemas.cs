@@ -1,22 +1,18 @@
-using Microsoft.AspNetCore.OpenApi;
-using Microsoft.OpenApi;
-
-namespace VideoPlatform.Management.OpenApi;
+namespace VideoPlatform.OpenApi;
 
 /// <summary>Creates the schemas of the body types. Each object type appears once, among the components.</summary>
-internal sealed class Schemas(OpenApiDocument document, OpenApiDocumentTransformerContext context)
+public sealed class Schemas(ApiDocument api, OpenApiDocument document, OpenApiDocumentTransformerContext context)
 {
     // Metadata that the framework adds to its schemas.
     private const string IdKey = "x-schema-id";
     private const string NullableKey = "x-is-nullable-property";
 
     /// <summary>Adds the type's schema and those that it uses to the document, and returns a reference to it.</summary>
-    public async Task<IOpenApiSchema> OfAsync(Type type, CancellationToken ct) =>
-        Take(await context.GetOrCreateSchemaAsync(type, null, ct), out _);
+    public async Task<IOpenApiSchema> OfAsync(Type type) => Take(await context.GetOrCreateSchemaAsync(type), out _);
 
     /// <param name="found">The schema as the framework created it.</param>
     /// <param name="nullable">
-    /// Whether the schema allows null. It is documented as not required instead, because responses omit null fields.
+    /// Whether the schema allows null. Such a member is not required.
     /// </param>
     private IOpenApiSchema Take(IOpenApiSchema found, out bool nullable)
     {
@@ -37,13 +33,7 @@ internal sealed class Schemas(OpenApiDocument document, OpenApiDocumentTransform
         if (schema.Type is { } types)
         {
             nullable |= types.HasFlag(JsonSchemaType.Null);
-            types &= ~JsonSchemaType.Null;
-            if (types.HasFlag(JsonSchemaType.Integer) || types.HasFlag(JsonSchemaType.Number))
-            {
-                (types, schema.Pattern) = (types & ~JsonSchemaType.String, null); // numbers in strings are accepted, but not documented
-            }
-
-            schema.Type = types;
+            schema.Type = api.OmitsNulls || schema.Properties is { Count: > 0 } ? types & ~JsonSchemaType.Null : types;
         }
 
         if (schema.Items is { } items)
@@ -63,9 +53,10 @@ internal sealed class Schemas(OpenApiDocument document, OpenApiDocumentTransform
     {
         var id =
             schema.Metadata?.TryGetValue(IdKey, out var named) == true && named is string { Length: > 0 } text
-                ? text
+                ? api.SchemaName(text) ?? text
                 : throw new InvalidOperationException("A body type has no schema name. Use a named record.");
-        document.Components!.Schemas ??= new Dictionary<string, IOpenApiSchema>();
+        document.Components ??= new();
+        document.Components.Schemas ??= new Dictionary<string, IOpenApiSchema>();
         if (document.Components.Schemas.TryAdd(id, schema))
         {
             schema.Required = new SortedSet<string>(StringComparer.Ordinal);

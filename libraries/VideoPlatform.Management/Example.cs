@@ -1,4 +1,4 @@
-namespace VideoPlatform.Management.OpenApi;
+namespace VideoPlatform.Management;
 
 /// <summary>Ids that all examples share.</summary>
 public static class Example

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 
-namespace VideoPlatform.Management.OpenApi;
+namespace Upload.Api.OpenApi;
 
 /// <summary>Merges this service's OpenAPI document with those of the other services, from docs/openapi, into one for the gateway.</summary>
 internal static class PlatformDocument

@@ -1,0 +1,40 @@
+namespace VideoPlatform.Management.Accounts;
+
+public sealed record AccountRequest(string? Email, string? Password);
+
+public sealed record RegisteredBody(Guid Id, string Email, string ApiKey);
+
+/// <param name="Quota">Videos allowed per day; 0 means no quota.</param>
+/// <param name="UsedQuota">Videos used today.</param>
+public sealed record LoginBody(string Token, Guid UserId, string Email, string ApiKey, int Quota, long UsedQuota);
+
+public sealed record PasswordRequest(string? OldPassword, string? NewPassword);
+
+public sealed record EmailRequest(string? Email, string? Password);
+
+public sealed record CloseRequest(string? Password);
+
+/// <param name="Current">Whether this login made the request.</param>
+public sealed record LoginRow(Guid Id, string Client, bool Current, DateTimeOffset CreatedAt, DateTimeOffset ExpiresAt);
+
+public sealed record LoginsBody(IReadOnlyList<LoginRow> Logins);
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
+[JsonSerializable(typeof(AccountRequest))]
+[JsonSerializable(typeof(RegisteredBody))]
+[JsonSerializable(typeof(LoginBody))]
+[JsonSerializable(typeof(PasswordRequest))]
+[JsonSerializable(typeof(EmailRequest))]
+[JsonSerializable(typeof(CloseRequest))]
+[JsonSerializable(typeof(LoginsBody))]
+[JsonSerializable(typeof(ApiKeyRequest))]
+[JsonSerializable(typeof(ApiKeyBody))]
+[JsonSerializable(typeof(ApiKeysBody))]
+[JsonSerializable(typeof(DefaultApiKeyBody))]
+[JsonSerializable(typeof(UserBody))]
+[JsonSerializable(typeof(UsersBody))]
+[JsonSerializable(typeof(UserChangeRequest))]
+internal sealed partial class AccountJson : JsonSerializerContext;

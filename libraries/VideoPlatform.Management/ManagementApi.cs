@@ -1,0 +1,47 @@
+using Lifecycle.Store.Edge;
+using Lifecycle.Store.Jobs;
+using Lifecycle.Store.Monitoring;
+using Lifecycle.Store.Playback;
+using Lifecycle.Store.Webhooks;
+using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Events;
+using VideoPlatform.Management.Jobs;
+using VideoPlatform.Management.Limiting;
+using VideoPlatform.Management.Monitoring;
+using VideoPlatform.Management.Playback;
+using VideoPlatform.Management.Videos;
+using VideoPlatform.Management.Webhooks;
+
+namespace VideoPlatform.Management;
+
+/// <summary>Composes everything of the Transcoding API except uploads.</summary>
+public static class ManagementApi
+{
+    public static IServiceCollection AddManagement(this IServiceCollection services)
+    {
+        services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddJobStore().AddWebhookStore().AddMonitoringStore();
+        services.AddBodies(AccountJson.Default, VideoJson.Default, PlaybackBodyJson.Default, JobBodyJson.Default, WebhookBodyJson.Default);
+        return services.AddAccounts().AddLimits().AddAccountEvents().AddVideoDeletion().AddVideos().AddJobs().AddWebhooks().AddMonitoring();
+    }
+
+    /// <summary>Reads and writes JSON as in the Transcoding API. Members in camelCase set their names explicitly.</summary>
+    public static IServiceCollection AddBodies(this IServiceCollection services, params JsonSerializerContext[] bodies) =>
+        services.ConfigureHttpJsonOptions(json =>
+        {
+            json.SerializerOptions.PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower;
+            json.SerializerOptions.DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull;
+            Array.ForEach(bodies, context => json.SerializerOptions.TypeInfoResolverChain.Insert(0, context));
+        });
+
+    public static void MapManagement(this IEndpointRouteBuilder routes)
+    {
+        routes.MapAccounts();
+        routes.MapVideos();
+        routes.MapPublicVideos();
+        routes.MapPrivatePlayback();
+        routes.MapJobs();
+        routes.MapWebhooks();
+        routes.MapMonitoring();
+        routes.MapAccountEvents();
+    }
+}

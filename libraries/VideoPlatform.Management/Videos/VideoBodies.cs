@@ -1,0 +1,157 @@
+using System.Text.Json.Nodes;
+using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Descriptions;
+using VideoPlatform.Media;
+
+namespace VideoPlatform.Management.Videos;
+
+/// <summary>A video. Duration, picture size, codec and bit rate are present once the file has been analyzed.</summary>
+/// <param name="Duration">Seconds.</param>
+/// <param name="Bitrate">Average bit rate of the source file in bit/s.</param>
+/// <param name="Status">pending, processing, ready or failed; deleted in the list of deleted videos.</param>
+/// <param name="Edge">The copy on the chunk store's nodes: none, placing, ready or failed.</param>
+public sealed record VideoBody(
+    Guid Id,
+    string? Filename,
+    long? Size,
+    double? Duration,
+    int? Width,
+    int? Height,
+    string? Codec,
+    long? Bitrate,
+    string Status,
+    string? Category,
+    string? Reason,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset UpdatedAt,
+    string? Edge
+)
+{
+    /// <summary>The name of the uploaded file until the owner sets a title.</summary>
+    public required string Title { get; init; }
+
+    public required string Description { get; init; }
+
+    public required IReadOnlyList<string> Tags { get; init; }
+
+    /// <summary>A BCP 47 tag, such as pt-BR.</summary>
+    public string? Language { get; init; }
+
+    /// <summary>The owner's own data, which the platform only stores.</summary>
+    public required JsonObject Metadata { get; init; }
+
+    /// <summary>public (listed for everyone), unlisted (for everyone who has the address) or private.</summary>
+    public required string Visibility { get; init; }
+
+    public DateTimeOffset? ReadyAt { get; init; }
+
+    /// <summary>Present once the video is ready.</summary>
+    public IReadOnlyList<RenditionSummary>? Renditions { get; init; }
+
+    public required PlaybackAddresses Playback { get; init; }
+
+    /// <summary>The address of a playlist that plays before the video is ready. Present while there is one.</summary>
+    public string? Playable { get; init; }
+
+    /// <summary>The address of a picture, once the video is ready.</summary>
+    public string? Poster { get; init; }
+
+    /// <summary>The address of a WebVTT file with preview pictures, once the video is ready.</summary>
+    public string? Storyboard { get; init; }
+
+    /// <summary>The files that transcode jobs made.</summary>
+    public required IReadOnlyList<DownloadBody> Downloads { get; init; }
+
+    /// <summary>
+    /// Only in the results of a search: plain text that matches, with U+0002 before and U+0003 after each word that was found.
+    /// </summary>
+    public string? Highlight { get; init; }
+
+    /// <summary>Only of a deleted video.</summary>
+    public DateTimeOffset? DeletedAt { get; init; }
+
+    /// <summary>
+    /// The answer to an upload. It is always pending, even if a worker has started, so that a repeated request gets the same.
+    /// </summary>
+    public static VideoBody Accepted(VideoDetails video, HttpRequest request) =>
+        Of(video with { Served = null, Files = [], IsPlayable = false }, request) with
+        {
+            Status = VideoLifecycle.StatusOf(VideoState.Uploaded),
+            Category = null,
+            Reason = null,
+            Edge = null,
+        };
+
+    /// <param name="request">The addresses begin with the origin that it was sent to.</param>
+    /// <param name="query">Appended to the addresses for playback: empty, or <c>?token=...</c>.</param>
+    public static VideoBody Of(VideoDetails video, HttpRequest request, string query = "")
+    {
+        var addresses = VideoAddresses.Of(video, request, query);
+        var source = video.Media is { } media ? JsonSerializer.Deserialize(media, VideoJson.Default.SourceFacts) : null;
+        return new VideoBody(
+            video.Id,
+            video.FileName,
+            video.Bytes,
+            null,
+            null,
+            null,
+            null,
+            null,
+            VideoLifecycle.StatusOf(video.State),
+            video.FailureCategory,
+            video.FailureReason,
+            video.CreatedAt,
+            video.UpdatedAt,
+            video.Edge.ToString().ToLowerInvariant()
+        )
+        {
+            Title = video.Title,
+            Description = video.Fields.Description,
+            Tags = video.Fields.Tags,
+            Language = video.Fields.Language,
+            Metadata = JsonNode.Parse(video.Fields.Metadata)!.AsObject(),
+            Visibility = video.Fields.Visibility,
+            ReadyAt = video.Served?.ReadyAt,
+            Renditions = video.Served?.Renditions,
+            Playback = addresses.Playback,
+            Playable = video.IsPlayable ? VideoAddresses.Early(video.Id, request, query) : null,
+            Poster = addresses.Poster,
+            Storyboard = addresses.Storyboard,
+            Downloads = [.. video.Files.Select(file => DownloadBody.Of(file, request))],
+            DeletedAt = video.State == VideoState.Deleted ? video.UpdatedAt : null,
+        }.With(source);
+    }
+
+    /// <summary>Adds what was read from the source, if anything.</summary>
+    public VideoBody With(SourceFacts? source) =>
+        source is null
+            ? this
+            : this with
+            {
+                Duration = source.DurationSeconds,
+                Width = source.Width,
+                Height = source.Height,
+                Codec = source.VideoCodec,
+                Bitrate = source.DurationSeconds > 0 && Size is { } bytes ? (long)(bytes * 8 / source.DurationSeconds) : null,
+            };
+}
+
+/// <param name="Next">The value of `after` for the next page; absent on the last page.</param>
+public sealed record VideosBody(IReadOnlyList<VideoBody> Videos, string? Next)
+{
+    /// <summary>The number of videos on all pages. Above 1,000 it is an estimate.</summary>
+    public long? Total { get; init; }
+}
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
+[JsonSerializable(typeof(VideoBody))]
+[JsonSerializable(typeof(VideosBody))]
+[JsonSerializable(typeof(SourceFacts))]
+[JsonSerializable(typeof(VideoChangeRequest))]
+[JsonSerializable(typeof(VideoHistoryBody))]
+[JsonSerializable(typeof(PublicVideoBody))]
+[JsonSerializable(typeof(PublicVideosBody))]
+public sealed partial class VideoJson : JsonSerializerContext;
