@@ -10,7 +10,7 @@ using var logs = LoggerFactory.Create(logging =>
 );
 string Required(string setting) =>
     configuration[setting]
-    ?? throw new InvalidOperationException($"{setting} is not set. Start the platform with ./run, or see docs/operations.md.");
+    ?? throw new InvalidOperationException($"{setting} is not set. Start the platform with ./run, or see docs/settings.md.");
 
 foreach (var database in PlatformDatabase.All)
 {

@@ -5,8 +5,8 @@ using Testing.Media;
 
 namespace EndToEnd.Tests.Documents;
 
-/// <summary>Runs the README's commands from upload to playback, from top to bottom in one shell.</summary>
-public sealed partial class ReadmeWalk(Platform platform)
+/// <summary>Runs the tutorial's commands from upload to playback, from top to bottom in one shell.</summary>
+public sealed partial class TutorialWalk(Platform platform)
 {
     /// <summary>Replaces ffplay: reads the beginning of a stream and exits.</summary>
     private const string Player = "ffplay() { ffprobe -v error -show_entries format=format_name \"${@: -1}\"; }\n";
@@ -17,13 +17,7 @@ public sealed partial class ReadmeWalk(Platform platform)
     [Trait("Category", "Thorough")]
     public async Task It_works_from_top_to_bottom()
     {
-        var readme = await File.ReadAllTextAsync(Repository.PathOf("README.md"), Ct);
-        var walk = readme[
-            readme.IndexOf("## From upload to playback", StringComparison.Ordinal)..readme.IndexOf(
-                "## Where to read next",
-                StringComparison.Ordinal
-            )
-        ];
+        var walk = await File.ReadAllTextAsync(Repository.PathOf("docs/tutorial.md"), Ct);
         var script = string.Concat(Shell().Matches(walk).Select(match => match.Groups["commands"].Value));
         foreach (
             var (written, address) in ((string, Uri)[])
@@ -42,7 +36,7 @@ public sealed partial class ReadmeWalk(Platform platform)
         Assert.Contains(Size, script, StringComparison.Ordinal);
         script = Amount.IsFull ? script : script.Replace(Size, "s=640x360", StringComparison.Ordinal); // a quarter of the encoders' work
 
-        var folder = Sources.NewFolder("readme");
+        var folder = Sources.NewFolder("tutorial");
         var output = await Scripts.RunAsync(folder, "bash", ["-euo", "pipefail", "-c", Player + script], _within);
         var end = JsonElement.Parse(output[output.LastIndexOf('{')..]);
         Assert.True(Guid.TryParse(end.GetProperty("videoId").GetString(), out _), $"{end}");
