@@ -13,7 +13,7 @@ builder.PrepareRun();
 var postgres = builder
     .AddPostgres("postgres", password: builder.AddSecret("postgres-password", minLength: 22))
     .WithExactImage()
-    .WithArgs("-c", "max_connections=300") // each replica of a service can open 8
+    .WithArgs("-c", "max_connections=300") // each replica of a service can open 8, Storage.Metadata 48
     .WithDataVolume("postgres-data")
     .RunAsProcess("postgres");
 var videodb = postgres.AddDatabase("videodb");

@@ -9,7 +9,7 @@ namespace Lifecycle.Contracts.Jobs;
 /// larger than the source.</param>
 /// <param name="OutputFormat">One of the keys of <see cref="TranscodeFormats.Codecs"/>.</param>
 /// <param name="Codec">The video encoder's name in ffmpeg.</param>
-/// <param name="Bitrate">The average in bit/s, or <see langword="null"/> for constant quality below the resolution's usual maximum.</param>
+/// <param name="Bitrate">The average in bit/s, or <see langword="null"/> for constant quality, capped except in AV1.</param>
 /// <param name="Preset">One of <see cref="TranscodeFormats.Presets"/>, or <see langword="null"/> for the worker's default.</param>
 public sealed record TranscodeConfig(string? Resolution, string OutputFormat, string Codec, long? Bitrate, string? Preset);
 

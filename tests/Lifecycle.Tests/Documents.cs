@@ -28,9 +28,9 @@ public sealed partial class Documents
     }
 
     [Fact]
-    public void Operations_md_lists_every_problem()
+    public void Errors_md_lists_every_problem()
     {
-        var document = File.ReadAllText(Repository.PathOf("docs/operations.md"));
+        var document = File.ReadAllText(Repository.PathOf("docs/errors.md"));
         foreach (var problem in typeof(Problems).GetFields().Select(field => field.GetValue(null)).OfType<Problem>())
         {
             Assert.Contains($"| {problem.Status} | `{problem.Code}` | {problem.Title} |", document, StringComparison.Ordinal);
@@ -39,7 +39,7 @@ public sealed partial class Documents
 
     /// <summary>Each key of the Transcoding API's configuration file has a row, or is a setting of the same name.</summary>
     [Fact]
-    public void Operations_md_says_where_every_key_of_config_yaml_is()
+    public void Settings_md_says_where_every_key_of_config_yaml_is()
     {
         const string Keys = """
             server: port host readTimeout writeTimeout shutdownTimeout
@@ -53,7 +53,7 @@ public sealed partial class Documents
             monitoring: metricsInterval healthCheckInterval
             webhooks: maxRetries timeout
             """;
-        var document = File.ReadAllText(Repository.PathOf("docs/operations.md"));
+        var document = File.ReadAllText(Repository.PathOf("docs/settings.md"));
         foreach (var line in Keys.Split('\n', StringSplitOptions.TrimEntries))
         {
             var section = line.Split(": ")[0];
@@ -69,11 +69,24 @@ public sealed partial class Documents
     }
 
     [Fact]
+    public void The_index_lists_every_adr_with_its_status()
+    {
+        var index = File.ReadAllText(Repository.PathOf("docs/adr/README.md"));
+        var records = Directory.GetFiles(Repository.PathOf("docs/adr"), "0*.md");
+        Assert.NotEmpty(records);
+        foreach (var file in records)
+        {
+            Assert.Matches($@"\({Regex.Escape(Path.GetFileName(file))}\) \| (accepted|superseded|(partly )?withdrawn)", index);
+        }
+    }
+
+    [Fact]
     public void Every_relative_link_in_the_documents_leads_somewhere()
     {
         string[] documents =
         [
             .. Directory.EnumerateFiles(Repository.PathOf("."), "*.md"),
+            Repository.PathOf("bench/RESULTS.md"),
             .. Directory.EnumerateFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories),
         ];
         foreach (var document in documents)
