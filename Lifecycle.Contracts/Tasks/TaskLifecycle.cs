@@ -15,7 +15,7 @@ public enum TaskState
     /// <summary>A worker holds its lease until <c>lease_until</c>. Task recovery re-queues it after that.</summary>
     Leased,
 
-    /// <summary>Its output is committed. Final.</summary>
+    /// <summary>Its output is committed. Final, unless the chunks of its job do not fit together.</summary>
     Done,
 
     /// <summary>
@@ -38,6 +38,7 @@ public enum TaskTrigger
     Exhausted,
     Cancelled,
     Replayed,
+    ChunksDiffer,
 }
 
 /// <summary>The kinds of tasks. Ordinals within a job follow the order plan, audio and chunks, finalize.</summary>
@@ -89,6 +90,8 @@ public static class TaskLifecycle
                 new(State.Runnable, Trigger.Cancelled, State.Failed, "the transaction that cancels its job, or deletes its dead letter"),
                 new(State.Leased, Trigger.Cancelled, State.Failed, "worker or task recovery, when its job has been cancelled"),
                 new(State.Failed, Trigger.Replayed, State.Runnable, "operator or API", "workers poll"),
+                new(State.Leased, Trigger.ChunksDiffer, State.Waiting, "worker, in finalize: an attempt is spent", "task recovery"),
+                new(State.Done, Trigger.ChunksDiffer, State.Runnable, "the same transaction, for every chunk", "workers poll"),
             ]
         );
 

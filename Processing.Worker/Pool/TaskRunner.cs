@@ -116,7 +116,9 @@ public sealed partial class TaskRunner(
         }
 
         Log.Failed(logger, exception, task.Kind, task.Ordinal, task.VideoId, failure.CategoryName, failure.Reason);
-        return await outcomes.FailAsync(task, failure, ct);
+        return await (
+            exception is ChunksDifferException ? outcomes.RepeatChunksAsync(task, failure, ct) : outcomes.FailAsync(task, failure, ct)
+        );
     }
 
     /// <summary>

@@ -24,6 +24,9 @@ public sealed record EncodedTracks(IReadOnlyList<TaskOutput<ChunkResult>> Chunks
     public long Bytes => Chunks.SelectMany(chunk => chunk.Result.Files).Concat(Audio?.Result.Files ?? []).Sum(file => file.Bytes);
 }
 
+/// <summary>A job's chunks have different codec parameters, as after an upgrade of the workers or their ffmpeg.</summary>
+public sealed class ChunksDifferException(string reason) : MediaFailureException(new(FailureCategory.Media, reason));
+
 /// <summary>Exchanges results and files between the tasks of a job.</summary>
 public sealed class TaskFiles(TaskOutcomes outcomes, ObjectStore objects, WorkerOptions options)
 {
@@ -42,30 +45,30 @@ public sealed class TaskFiles(TaskOutcomes outcomes, ObjectStore objects, Worker
     public async Task<TaskOutput<MediaPlan>> PlanAsync(ClaimedTask task, CancellationToken ct) =>
         (await ReadAsync(task, TaskKind.Plan, TaskJson.Default.TaskOutputMediaPlan, ct)).Single();
 
-    public async Task<EncodedTracks> TracksAsync(ClaimedTask task, TaskOutput<MediaPlan> plan, CancellationToken ct) =>
-        plan.Result.Copied is { } copied
-            ? new([new(plan.LeaseToken, copied.Video)], copied.Audio is { } audio ? new(plan.LeaseToken, audio) : null)
-            : new(
-                [
-                    .. (await ReadAsync(task, TaskKind.Chunk, TaskJson.Default.TaskOutputChunkResult, ct))
-                        .Select(chunk => chunk with { Result = plan.Result.Planned(chunk.Result) })
-                        .OrderBy(chunk => chunk.Result.Index),
-                ],
-                (await ReadAsync(task, TaskKind.Audio, TaskJson.Default.TaskOutputAudioResult, ct)).SingleOrDefault()
-            );
+    /// <exception cref="ChunksDifferException">The chunks cannot be joined.</exception>
+    public async Task<EncodedTracks> TracksAsync(ClaimedTask task, TaskOutput<MediaPlan> plan, CancellationToken ct)
+    {
+        if (plan.Result.Copied is { } copied)
+        {
+            return new([new(plan.LeaseToken, copied.Video)], copied.Audio is { } audio ? new(plan.LeaseToken, audio) : null);
+        }
+
+        var chunks = (await ReadAsync(task, TaskKind.Chunk, TaskJson.Default.TaskOutputChunkResult, ct))
+            .Select(chunk => chunk with { Result = plan.Result.Planned(chunk.Result) })
+            .OrderBy(chunk => chunk.Result.Index)
+            .ToList();
+        return Conformance.SameInit([.. chunks.Select(chunk => chunk.Result)]) is { Passed: false } check
+            ? throw new ChunksDifferException(check.Detail)
+            : new(chunks, (await ReadAsync(task, TaskKind.Audio, TaskJson.Default.TaskOutputAudioResult, ct)).SingleOrDefault());
+    }
 
     /// <summary>
     /// Downloads tracks into <paramref name="folder"/>, under the file names of <see cref="MuxArguments"/>. An initialization segment
     /// followed by its segments is one fragmented file with exact times.
     /// </summary>
-    /// <exception cref="MediaFailureException">A file is missing from the store, or the chunks do not fit together.</exception>
+    /// <exception cref="MediaFailureException">A file is missing from the store.</exception>
     public async Task DownloadAsync(TaskContext context, MediaPlan plan, EncodedTracks tracks, string folder)
     {
-        if (Conformance.SameInit([.. tracks.Chunks.Select(chunk => chunk.Result)]) is { Passed: false } check)
-        {
-            throw new MediaUnusableException(check.Detail); // permanent, because a retry keeps the chunks
-        }
-
         if (plan.Video is not null)
         {
             await DownloadAsync(

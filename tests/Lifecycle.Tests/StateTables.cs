@@ -108,7 +108,7 @@ public sealed class StateTables(SharedStore shared) : IClassFixture<SharedStore>
     {
         Check(VideoLifecycle.Table, [VideoState.Aborting]); // the row of an aborted upload is deleted
         Check(JobLifecycle.Table, [JobState.Completed, JobState.Cancelled]);
-        Check(TaskLifecycle.Table, [TaskState.Done]);
+        Check(TaskLifecycle.Table, []); // a finished chunk can be encoded again
         Check(DeliveryLifecycle.Table, [DeliveryState.Superseded]);
         Check(StreamLifecycle.Table, [StreamStatus.Complete, StreamStatus.Failed]);
         Check(LiveSessionLifecycle.Table, [LiveSessionState.Closed]);

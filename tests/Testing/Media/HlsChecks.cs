@@ -158,7 +158,7 @@ public static class HlsChecks
 
     /// <summary>
     /// Checks that each segment has one key frame, an IDR at its start, and starts exactly where the previous durations end. The first
-    /// segment of an opening, and one of the last two segments, can have another one exactly in its middle (ADR 34).
+    /// segment of an opening can have another one exactly in its middle (ADR 34).
     /// </summary>
     private static List<(double Start, int Frames)> Boundaries(HlsTrack rendition, List<(double Time, bool IsKey)> frames, bool mayBeHalved)
     {
@@ -174,14 +174,9 @@ public static class HlsChecks
 
         var middles = starts.Zip([.. starts.Skip(1), frames.Count], (start, end) => (start + end) / 2).ToList();
         var others = keys.Except(starts).Except(mayBeHalved && starts.Count >= 5 ? middles.Take(1) : []).ToList();
-        Assert.True(
-            others is [] || (others is [var middle] && middles.TakeLast(2).Contains(middle)),
-            $"{rendition.Name} has key frames within segments: {string.Join(", ", others)}"
-        );
+        Assert.True(others is [], $"{rendition.Name} has key frames within segments: {string.Join(", ", others)}");
 
-        // The last halves have all renditions, so their key frame is compared too.
-        List<int> shared = [.. starts.Concat(others).Order()];
-        return [.. shared.Zip([.. shared.Skip(1), frames.Count], (start, end) => (StartOf(start), end - start))];
+        return [.. starts.Zip([.. starts.Skip(1), frames.Count], (start, end) => (StartOf(start), end - start))];
 
         double StartOf(int key) => Math.Round(frames[key].Time - frames[0].Time, 3);
     }
