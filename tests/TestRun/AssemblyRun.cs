@@ -11,7 +11,7 @@ internal enum Lane
     /// <summary>The quick tests, and a few of each slow kind.</summary>
     Usual,
 
-    /// <summary>Adds more of the slow kinds: unusual sources, kills, the commands in the documents, one browser test. CI runs these.</summary>
+    /// <summary>Adds more of the slow kinds: unusual sources, kills, documented commands, one browser test. CI runs these.</summary>
     Thorough,
 
     /// <summary>Includes the long tests.</summary>
