@@ -134,6 +134,13 @@ public sealed record ConformanceCheck(string Name, bool Passed, string Detail);
 /// <summary>All checks of a version; served as the video's conformance report.</summary>
 public sealed record ConformanceReport(IReadOnlyList<ConformanceCheck> Checks)
 {
+    /// <summary>Absent, like the comparisons and warnings, for videos of earlier releases.</summary>
+    public IReadOnlyList<SourceEntry>? Source { get; init; }
+
+    public IReadOnlyList<SourceComparison>? Comparisons { get; init; }
+
+    public IReadOnlyList<MediaWarning>? Warnings { get; init; }
+
     [JsonIgnore]
     public bool Passed => Checks.All(check => check.Passed);
 }

@@ -25,6 +25,7 @@ public sealed record Video
     public DateTimeOffset? UpdatedAt { get; init; }
     public DateTimeOffset? ReadyAt { get; init; }
     public IReadOnlyList<Rendition> Renditions { get; init; } = [];
+    public IReadOnlyList<VideoWarning> Warnings { get; init; } = [];
     public Playback? Playback { get; init; }
     public string? Playable { get; init; }
     public string? Poster { get; init; }
@@ -47,6 +48,8 @@ public sealed record Video
 }
 
 public sealed record Rendition(string Name, int? Width, int? Height, long? Bitrate);
+
+public sealed record VideoWarning(string Code, string Message);
 
 public sealed record Playback(string Hls, string? Watch, string? Embed);
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Lifecycle.Contracts.Media;
 using Microsoft.AspNetCore.Http.Extensions;
 using VideoPlatform.Media.Boxes;
 using VideoPlatform.Media.Ffmpeg;
@@ -12,7 +13,8 @@ public sealed record SourceFacts(
     [property: JsonPropertyName("durationSeconds")] double DurationSeconds,
     [property: JsonPropertyName("videoCodec")] string? VideoCodec,
     int Width,
-    int Height
+    int Height,
+    IReadOnlyList<MediaWarning>? Warnings = null
 );
 
 /// <summary>

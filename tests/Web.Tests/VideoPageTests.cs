@@ -30,6 +30,19 @@ public sealed class VideoPageTests(Site site) : IClassFixture<Site>
     }
 
     [Fact]
+    public async Task Warnings_are_shown_as_text()
+    {
+        site.Answer(Api, 200, Fixtures.Video);
+        var (_, plain, _) = await site.OpenAsync(Page);
+        Assert.DoesNotContain("data-warning", plain, StringComparison.Ordinal);
+
+        site.Answer(Api, 200, Fixtures.Video[..^1] + ""","warnings":[{"code":"audio_left_out","message":"No decoder for <b>."}]}""");
+        var (_, html, _) = await site.OpenAsync(Page);
+        Assert.Contains("data-warning=\"audio_left_out\"", html, StringComparison.Ordinal);
+        Assert.Contains("No decoder for &lt;b&gt;.", html, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_running_job_shows_how_far_each_of_its_tasks_is()
     {
         const string Job = $$"""

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Descriptions;
 using VideoPlatform.Media;
@@ -47,6 +48,9 @@ public sealed record VideoBody(
 
     /// <summary>Present once the video is ready.</summary>
     public IReadOnlyList<RenditionSummary>? Renditions { get; init; }
+
+    /// <summary>What viewers do not get of the uploaded file. Empty until the video is ready.</summary>
+    public IReadOnlyList<MediaWarning> Warnings { get; init; } = [];
 
     public required PlaybackAddresses Playback { get; init; }
 
@@ -113,6 +117,7 @@ public sealed record VideoBody(
             Visibility = video.Fields.Visibility,
             ReadyAt = video.Served?.ReadyAt,
             Renditions = video.Served?.Renditions,
+            Warnings = video.Served is null ? [] : source?.Warnings ?? [],
             Playback = addresses.Playback,
             Playable = video.IsPlayable ? VideoAddresses.Early(video.Id, request, query) : null,
             Poster = addresses.Poster,
