@@ -90,7 +90,7 @@ public static class TaskLifecycle
                 new(State.Runnable, Trigger.Cancelled, State.Failed, "the transaction that cancels its job, or deletes its dead letter"),
                 new(State.Leased, Trigger.Cancelled, State.Failed, "worker or task recovery, when its job has been cancelled"),
                 new(State.Failed, Trigger.Replayed, State.Runnable, "operator or API", "workers poll"),
-                new(State.Leased, Trigger.ChunksDiffer, State.Waiting, "worker, in finalize: an attempt is spent", "task recovery"),
+                new(State.Leased, Trigger.ChunksDiffer, State.Waiting, "worker, in finalize, at most twice", "task recovery"),
                 new(State.Done, Trigger.ChunksDiffer, State.Runnable, "the same transaction, for every chunk", "workers poll"),
             ]
         );

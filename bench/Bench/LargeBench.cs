@@ -21,12 +21,15 @@ internal static class LargeBench
 {
     private const string Replica = "upload-api-1";
 
+    /// <summary>Printed, but not part of the ratio: it has 40 times as many matches on the large platform.</summary>
+    private const string RareWord = "videos?q=zebra";
+
     private static readonly string[] _lists =
     [
         "videos",
         "videos?sort=title",
         "videos?q=holiday",
-        "videos?q=zebra",
+        RareWord,
         "videos?status=failed",
         "jobs",
         "jobs?status=failed",
@@ -72,7 +75,7 @@ internal static class LargeBench
 
             var (few, many) = (new Figures(times[small]).Median, new Figures(times[large]).Median);
             Session.Print($"  {name, -30} {few, 9:0.0} {many, 10:0.0} {many / few, 8:0.00}");
-            ratios.Add(many / few);
+            ratios.Add(name == RareWord ? 0 : many / few);
         }
     }
 

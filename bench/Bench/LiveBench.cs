@@ -48,7 +48,7 @@ internal static class LiveBench
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(ct);
         var growing = GrowAsync(database, stream, Segments, ended.Token);
         var comparison = await Comparison.RunAsync(session, targets, most: 8, seconds: 3, (target, seconds) =>
-            Load.RunAsync(session, target, Connections, seconds, [], ct)
+            Load.RunAsync(session, target, Connections, seconds, ct)
         );
         await ended.CancelAsync();
         var segments = await growing;

@@ -6,29 +6,11 @@ namespace Bench;
 public sealed record Load(double PerSecond, double P50, double P99)
 {
     /// <exception cref="InvalidOperationException">A response was not 2xx, or a connection failed.</exception>
-    public static async Task<Load> RunAsync(
-        Session session,
-        Uri target,
-        int connections,
-        int seconds,
-        IEnumerable<string> options,
-        CancellationToken ct
-    )
+    public static async Task<Load> RunAsync(Session session, Uri target, int connections, int seconds, CancellationToken ct)
     {
         var output = await Tool.RunAsync(
             session.Scratch,
-            [
-                "wrk",
-                "--threads",
-                "1",
-                "--connections",
-                $"{connections}",
-                "--duration",
-                $"{seconds}s",
-                "--latency",
-                .. options,
-                target.AbsoluteUri,
-            ],
+            ["wrk", "--threads", "1", "--connections", $"{connections}", "--duration", $"{seconds}s", "--latency", target.AbsoluteUri],
             ct
         );
         return output.Contains("Non-2xx", StringComparison.Ordinal) || output.Contains("Socket errors", StringComparison.Ordinal)

@@ -20,20 +20,14 @@ using VideoPlatform.ServiceDefaults;
 
 namespace Bench;
 
-/// <param name="Workers">Number of Processing.Worker processes.</param>
-/// <param name="Threads">Encoder threads per task.</param>
 /// <param name="PeerFiles">A folder that a plain nginx serves as the resource <c>peer</c>. <see langword="null"/> starts no nginx.</param>
 /// <param name="UploadSettings">Additional settings of Upload.Api.</param>
-/// <param name="StoreSettings">Additional settings of the storage nodes and the metadata service.</param>
-/// <param name="AsShipped">Has the default settings, all limits and the dashboard. Only <paramref name="Workers"/> still applies.</param>
+/// <param name="AsShipped">Has the default settings, all limits and the dashboard.</param>
 /// <param name="ApiReplicas">Number of Upload.Api processes, and of Streaming.Api processes.</param>
 /// <param name="HasOpening">Whether plans begin with a small rendition, for early playback.</param>
 public sealed record PlatformOptions(
-    int Workers = 2,
-    int Threads = 1,
     string? PeerFiles = null,
     IReadOnlyDictionary<string, string>? UploadSettings = null,
-    IReadOnlyDictionary<string, string>? StoreSettings = null,
     bool AsShipped = false,
     int ApiReplicas = 2,
     bool HasOpening = true
@@ -54,14 +48,16 @@ public sealed record Account(Guid Id, string ApiKey, string Token);
 /// <summary>The product's AppHost with Release builds of the services, on free ports and with temporary state.</summary>
 public sealed class Platform : IAsyncDisposable
 {
+    private const int WorkerCount = 2;
+
     /// <summary>The heights of three renditions.</summary>
     private static readonly int[] _ladder = [1080, 720, 480];
 
     private readonly AppHostRun _run;
     private WebApplication? _member;
 
-    private Platform(AppHostRun run, PlatformOptions options) =>
-        (_run, Workers) = (run, [.. Enumerable.Range(1, options.Workers).Select(i => $"processing-worker-{i}")]);
+    private Platform(AppHostRun run) =>
+        (_run, Workers) = (run, [.. Enumerable.Range(1, WorkerCount).Select(i => $"processing-worker-{i}")]);
 
     public HttpClient Http { get; private set; } = null!;
 
@@ -78,15 +74,14 @@ public sealed class Platform : IAsyncDisposable
             await AppHostRun.CreateAsync(
                 [
                     "--ChunkStore:Open=true",
-                    $"--Replicas:processing-worker={options.Workers}",
+                    $"--Replicas:processing-worker={WorkerCount}",
                     $"--Replicas:upload-api={options.ApiReplicas}",
                     $"--Replicas:streaming-api={options.ApiReplicas}",
                 ],
                 builder => Configure(builder, options),
                 ct,
                 withDashboard: options.AsShipped
-            ),
-            options
+            )
         );
         own(platform);
         await platform._run.StartAsync(ct);
@@ -101,11 +96,7 @@ public sealed class Platform : IAsyncDisposable
             return;
         }
 
-        Dictionary<string, string> worker = new(StringComparer.Ordinal)
-        {
-            ["Worker__Slots"] = "1",
-            ["Worker__Threads"] = options.Threads.ToString(CultureInfo.InvariantCulture),
-        };
+        Dictionary<string, string> worker = new(StringComparer.Ordinal) { ["Worker__Slots"] = "1", ["Worker__Threads"] = "1" };
         if (!options.HasOpening)
         {
             worker["Worker__OpeningSegments"] = "0";
@@ -123,7 +114,6 @@ public sealed class Platform : IAsyncDisposable
             new Dictionary<string, string>(StringComparer.Ordinal) { ["Access__OpenUpload"] = "true", ["quota__anonymousDailyLimit"] = "0" }
         );
         Set(builder, "upload-api", options.UploadSettings);
-        Set(builder, "storage-", options.StoreSettings);
         if (options.PeerFiles is { } files)
         {
             builder

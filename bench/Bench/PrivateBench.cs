@@ -39,7 +39,7 @@ internal static class PrivateBench
             ["replica, token"] = new(platform.Endpoint("streaming-api-1"), withToken),
         };
         var comparison = await Comparison.RunAsync(session, targets, most: 10, seconds: 2, (target, seconds) =>
-            Load.RunAsync(session, target, Clients, seconds, [], ct)
+            Load.RunAsync(session, target, Clients, seconds, ct)
         );
         comparison.Print();
         var gateway = comparison.Ratio("gateway, token", "gateway");

@@ -42,7 +42,7 @@ internal static class SegmentsBench
             ["replica"] = new(platform.Endpoint("streaming-api-1"), path),
         };
         var comparison = await Comparison.RunAsync(session, targets, most: 15, seconds: 2, (target, seconds) =>
-            Load.RunAsync(session, target, Clients, seconds, [], ct)
+            Load.RunAsync(session, target, Clients, seconds, ct)
         );
         comparison.Print();
         var gateway = comparison.Ratio("gateway", "nginx");

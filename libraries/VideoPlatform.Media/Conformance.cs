@@ -155,7 +155,7 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
             different.Count == 0
                 ? $"{chunks.Count} chunks"
                 : $"The chunks of {string.Join(", ", different)} have different codec parameters. "
-                    + "Give all workers the same ffmpeg, and submit the video again."
+                    + "Give all workers the same ffmpeg, and replay the dead letter."
         );
     }
 

@@ -12,7 +12,7 @@ public sealed class DocumentTests(LiveFixture live) : IClassFixture<LiveFixture>
     private static JsonNode Document => ApiDocuments.Committed("live-api");
 
     [Fact]
-    public async Task The_committed_document_is_the_one_that_is_served() =>
+    public async Task The_committed_OpenApi_document_is_the_one_that_is_served() =>
         await ApiDocuments.CheckAsync("docs/openapi/live-api.json", (await live.Host.GetAsync("/openapi.json")).Text);
 
     /// <summary>The gateway publishes only paths under /streams. No stream can have these names.</summary>

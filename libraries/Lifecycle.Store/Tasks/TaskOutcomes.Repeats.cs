@@ -5,13 +5,28 @@ public sealed partial class TaskOutcomes
     /// <summary>An upgrade can outlast the first repeat. A pool that stays mixed must not encode forever.</summary>
     private const int MaxRepeats = 2;
 
-    /// <summary>Ends a finalizing task whose chunks do not fit together. It spends an attempt, and waits for new chunks.</summary>
+    /// <summary>Ends a finalizing task whose chunks do not fit together. It waits until they are encoded again.</summary>
     /// <param name="failure">Fails the job if no repeat is left.</param>
     public Task<RunEnd> RepeatChunksAsync(ClaimedTask task, TaskFailure failure, CancellationToken ct) =>
-        task.Attempt > MaxRepeats ? FailAsync(task, failure, ct) : EndAsync(task, run => ReopenChunksAsync(run, ct), ct);
+        EndAsync(task, run => ReopenChunksAsync(run, failure, ct), ct);
 
-    private static async Task ReopenChunksAsync(LockedRun run, CancellationToken ct)
+    private static async Task ReopenChunksAsync(LockedRun run, TaskFailure failure, CancellationToken ct)
     {
+        // A replay starts the count again.
+        var repeats = await run.Transaction.Connection.ScalarAsync<long>(
+            """
+            select count(*) from task_runs where task_id = $1 and outcome = 'ChunksDiffer'
+            and lease_token > all (select lease_token from task_runs where task_id = $1 and outcome = 'Exhausted')
+            """,
+            [run.Task.TaskId],
+            ct
+        );
+        if (repeats >= MaxRepeats)
+        {
+            await SpendAttemptAsync(run, failure, TaskTrigger.Retried, delay: null, ct);
+            return;
+        }
+
         await WriteEndAsync(run, TaskTrigger.ChunksDiffer, TimeSpan.Zero, null, null, ct);
         var runnable = await run.Transaction.Connection.ExecuteAsync(
             """

@@ -369,7 +369,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                 run.Task.TaskId,
                 run.Task.LeaseToken,
                 TaskLifecycle.Table.NameOf(next),
-                trigger is TaskTrigger.Retried or TaskTrigger.LeaseExpired or TaskTrigger.ChunksDiffer ? 1 : 0, // attempts spent
+                trigger is TaskTrigger.Retried or TaskTrigger.LeaseExpired ? 1 : 0, // attempts spent
                 delay,
                 next == TaskState.Done ? 1f : 0f, // progress
                 output,

@@ -14,8 +14,8 @@ internal sealed class PreviousVersion : IDisposable
     /// <summary>The environment variable with the commit or tag to upgrade from. The default is the last tag.</summary>
     private const string Variable = "UPGRADE_FROM";
 
-    /// <summary>Used until there is a tag: the last commit before the migrations of version 1.0.</summary>
-    private const string BeforeFirstTag = "64c0c97324b729eae3efcad83dd6f938700e844c";
+    /// <summary>Used until there is a tag: the last release.</summary>
+    private const string BeforeFirstTag = "09ba5978310455213e9e7ef4810e78069f9b275c";
 
     private const string Backup = "VideoPlatform.Backup";
 
