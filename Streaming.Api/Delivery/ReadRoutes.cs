@@ -7,4 +7,8 @@ internal static class ReadRoutes
         routes.MapMethods(pattern, [HttpMethods.Get, HttpMethods.Head], handler);
 
     public static string RouteValue(this HttpContext context, string name) => (string)context.Request.RouteValues[name]!;
+
+    /// <summary>Some players choose HLS by the extension of the address.</summary>
+    public static string TrackName(this HttpContext context) =>
+        context.RouteValue("track") is var name && name.EndsWith(".m3u8", StringComparison.Ordinal) ? name[..^".m3u8".Length] : name;
 }

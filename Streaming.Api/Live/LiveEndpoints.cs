@@ -33,6 +33,11 @@ internal sealed class LiveEndpoints(
             .Reads(entitlement, StreamingDocument.Token, early)
             .Returns(200, "The playlist (RFC 8216). Its URLs are relative, so the request must not end with a slash.", playlist);
         stream
+            .MapRead("/manifest.m3u8", MultivariantAsync)
+            .Describe("getMultivariantPlaylistFile", "Get the multivariant playlist, for players that choose HLS by the extension")
+            .Reads(entitlement, StreamingDocument.Token, early)
+            .Returns(200, "The same playlist as without the extension.", playlist);
+        stream
             .MapRead("/manifest/{track}", MediaPlaylistAsync)
             .Describe("getMediaPlaylist", "Get a track's playlist")
             .Reads(entitlement, StreamingDocument.Token, early)
@@ -81,7 +86,7 @@ internal sealed class LiveEndpoints(
         // A player that has the live playlist when the recording becomes ready can play it to its end.
         await (
             view is { NotReady: { } problem, Stream.IsSwept: false } ? problem.ExecuteAsync(context)
-            : view.FindPlaylist(context.RouteValue("track"), grant) is { } playlist ? SendAsync(context, view, playlist, grant)
+            : view.FindPlaylist(context.TrackName(), grant) is { } playlist ? SendAsync(context, view, playlist, grant)
             : Problems.UnknownTrack.ToResult().ExecuteAsync(context)
         );
     }

@@ -15,10 +15,11 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
     {
         var group = routes.MapGroup("/stream/{videoId}");
         MapRead("/manifest", SendManifestAsync, IsEarly);
+        MapRead("/manifest.m3u8", SendManifestAsync, IsEarly);
         MapRead(
             "/manifest/{track}",
             (context, video, grant) =>
-                SendAsync(context, video, video.FindPlaylist(context.RouteValue("track"), grant), grant, Problems.UnknownTrack),
+                SendAsync(context, video, video.FindPlaylist(context.TrackName(), grant), grant, Problems.UnknownTrack),
             IsEarly
         );
         MapRead(

@@ -26,6 +26,15 @@ public sealed class GatewayLimitTests
         Assert.Equal(503, await StatusAsync(other, "/api/v1/videos"));
         Assert.Equal(TimeSpan.FromSeconds(1), refused.Headers.RetryAfter?.Delta);
         Assert.Equal("urn:videoplatform:problem:too-many-requests", (await refused.JsonAsync()).GetProperty("type").GetString());
+
+        using var uploader = Client(run.Application.GetEndpoint("gateway", "uploader"), "127.0.0.2");
+        using var limited = await Poll.UntilAsync(
+            () => uploader.GetAsync("/upload/status/1", Ct),
+            answer => answer.StatusCode == HttpStatusCode.TooManyRequests,
+            Timely.Within(3),
+            "a refusal at the uploader's port"
+        );
+        Assert.StartsWith("Too many", (await limited.JsonAsync()).GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 
     [Fact]

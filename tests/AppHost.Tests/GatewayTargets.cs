@@ -113,8 +113,10 @@ public sealed partial class GatewayTargets(GatewayFixture gateway) : IClassFixtu
                 ("api", ["v1", not "", ..]) => "UPLOAD_API",
                 ("video", [_, "status", ..]) => "UPLOAD_API",
                 ("workers", _) => "PROCESSING_WORKER",
-                ("stream", [_, "manifest" or "segment" or "poster" or "storyboard.vtt" or "storyboard.jpg" or "conformance", ..]) =>
-                    "STREAMING_API",
+                (
+                    "stream",
+                    [_, "manifest" or "manifest.m3u8" or "segment" or "poster" or "storyboard.vtt" or "storyboard.jpg" or "conformance", ..]
+                ) => "STREAMING_API",
                 ("streams", _) => "LIVE_API",
                 ("", []) => "STORAGE_METADATA",
                 ("videos" or "video" or "manifest" or "chunk" or "consensus" or "nodes" or "redundancy" or "storage" or "stats", _) =>

@@ -233,6 +233,9 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
                     ("manifest", ""),
                     ("manifest?early=1", "?early=1"),
                     ("manifest?x=1&early=1&y", "?early=1"),
+                    ("manifest.m3u8?early=1", "?early=1"),
+                    ("manifest.m3u8", ""),
+                    ("manifest.m3u8?x", ""),
                     ("manifest?early=0", ""),
                     ("manifest?early=11", ""),
                     ("manifest/480p?early=1", "?early=1"),
@@ -245,11 +248,12 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
             Assert.Equal($"[{passed}]", await gateway.Http.GetStringAsync(video + target, Ct));
         }
 
-        Assert.Equal(6, gateway.Seen.Count(seen => seen.Request.StartsWith("GET " + video, StringComparison.Ordinal)));
+        Assert.Equal(8, gateway.Seen.Count(seen => seen.Request.StartsWith("GET " + video, StringComparison.Ordinal)));
     }
 
     [Theory]
     [InlineData("/stream/my-show/manifest")]
+    [InlineData("/stream/my-show/manifest.m3u8")]
     [InlineData("/stream/my-show/manifest/480p")]
     public async Task Viewers_of_a_live_playlist_do_not_wait_for_one_another(string playlist)
     {
@@ -314,6 +318,8 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
     [Theory]
     [InlineData("entitlement", "/stream/my-concert/segment/v1-480p-00000.m4s")]
     [InlineData("token", "/stream/c0ffee00-0000-4000-8000-00000000f00d/manifest/480p")]
+    [InlineData("token", "/stream/c0ffee00-0000-4000-8000-00000000f00d/manifest.m3u8")]
+    [InlineData("entitlement", "/stream/my-concert/manifest.m3u8")]
     [InlineData("Token", "/stream/c0ffee00-0000-4000-8000-00000000f00e/poster")]
     public async Task What_is_shown_for_a_credential_is_kept_for_nobody_and_nobody_waits_for_anothers_answer(string parameter, string path)
     {
@@ -477,6 +483,28 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
         using var response = await gateway.Http.GetAsync("/nowhere", Ct);
         Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
         Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
+    }
+
+    [Theory]
+    [InlineData("GET", "/nodes/nope", 0, 404)]
+    [InlineData("GET", "/nodes/nope.jpg", 0, 404)]
+    [InlineData("GET", "/refused", 0, 404)]
+    [InlineData("TRACE", "/upload", 0, 405)]
+    [InlineData("GET", "/upload/status/LONG", 0, 414)]
+    [InlineData("GET", "/upload/status/1", 17_000, 400)]
+    public async Task The_gateway_s_own_errors_have_a_detail_on_both_ports(string method, string path, int headerChars, int status)
+    {
+        foreach (var port in (HttpClient[])[gateway.Http, gateway.Uploader])
+        {
+            using var response = await port.SendAsync(
+                new(method),
+                path.Replace("LONG", new('a', 17_000), StringComparison.Ordinal),
+                ("X-Long", new string('a', headerChars))
+            );
+            Assert.Equal(status, (int)response.StatusCode);
+            Assert.EndsWith("json", response.Content.Headers.ContentType?.MediaType, StringComparison.Ordinal);
+            Assert.NotEmpty((await response.JsonAsync()).GetProperty("detail").GetString()!);
+        }
     }
 
     [Fact]

@@ -19,12 +19,19 @@ public sealed class EarlyTests(Stack stack) : IClassFixture<Stack>
         await stack.Library.PublishEarlyAsync(job, version.Catalogue, "360p", 0, 1);
         await RefusesAsync(id, "PROCESSING");
         await stack.Library.PublishEarlyAsync(job, version.Catalogue, "audio", 0, 2);
-        foreach (var path in (string[])["manifest", "manifest/360p", "poster", "poster?early=1", "conformance?early=1", "manifest?early=0"])
+        foreach (
+            var path in (string[])
+                ["manifest", "manifest/360p", "manifest.m3u8", "poster", "poster?early=1", "conformance?early=1", "manifest?early=0"]
+        )
         {
             Assert.Equal(HttpStatusCode.Conflict, await stack.Replica.StatusAsync($"/stream/{id}/{path}"));
         }
 
         Assert.Equal(["360p", "audio"], (await PlayAsync(id, version)).Keys.Order(StringComparer.Ordinal));
+        Assert.Equal(
+            await stack.Replica.Client.GetStringAsync($"/stream/{id}/manifest?early=1", Ct),
+            await stack.Replica.Client.GetStringAsync($"/stream/{id}/manifest.m3u8?early=1", Ct)
+        );
         using var playlist = await stack.Replica.GetAsync($"/stream/{id}/manifest/360p?early=1");
         Assert.Equal("1", playlist.Header("X-Accel-Expires"));
         using var next = await stack.Replica.RefusesAsync(

@@ -38,6 +38,8 @@ public sealed class PrivateStreamTests(LiveStack stack) : IClassFixture<LiveStac
             var (route, isSmall) in ((string, bool)[])
                 [
                     ("manifest", true),
+                    ("manifest.m3u8", true),
+                    ("manifest/480p.m3u8", false),
                     ("manifest/480p", false),
                     ("manifest/240p", true),
                     ("segment/v1-480p-init.mp4", false),

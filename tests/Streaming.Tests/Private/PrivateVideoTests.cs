@@ -13,6 +13,8 @@ public sealed partial class PrivateVideoTests(Stack stack) : IClassFixture<Stack
     private static readonly string[] _routes =
     [
         "manifest",
+        "manifest.m3u8",
+        "manifest/720p.m3u8",
         "manifest/720p",
         "manifest/720p-iframes",
         "manifest/audio",
