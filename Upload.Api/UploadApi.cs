@@ -10,6 +10,7 @@ using Upload.Api.Uploads.Forms;
 using Upload.Api.Uploads.Sessions;
 using Upload.Api.Uploads.Tokens;
 using Upload.Api.Uploads.Tus;
+using VideoPlatform.Management.Requests;
 
 namespace Upload.Api;
 
@@ -44,11 +45,16 @@ public static class UploadApi
 
         var app = builder.Build();
         app.UseCorsRules("HEAD, POST, PATCH, DELETE", TusHeaders.Readable, "/files", UploadTokenAccess.IsOpenToPages).UseTusVersion();
-        app.UseCorsRules("POST", "Location, Retry-After", "/upload", UploadTokenAccess.IsOpenToPages);
-        app.UseCorsRules("GET, POST, PUT, DELETE", "ETag, Location, Retry-After", "/api/v1/uploads", UploadTokenAccess.IsOpenToPages);
+        app.UseCorsRules("POST", $"Location, Retry-After, {Headers.IgnoredFields}", "/upload", UploadTokenAccess.IsOpenToPages);
+        app.UseCorsRules(
+            "GET, POST, PUT, DELETE",
+            $"ETag, Location, Retry-After, {Headers.IgnoredFields}",
+            "/api/v1/uploads",
+            UploadTokenAccess.IsOpenToPages
+        );
         app.UseServiceDefaults();
         app.UseWebSockets(StatusSocket.Options);
-        app.UseAuthentication().UseUploadTokens().UseRateLimits([.. RateLimited]).UseAuthorization();
+        app.UseAuthentication().UseUploadTokens().UseRateLimits([.. RateLimited]).UseAuthorization().UseRequestFields();
 
         // 5. The routes of each feature.
         app.MapFormUploads();

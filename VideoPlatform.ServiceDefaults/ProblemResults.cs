@@ -1,6 +1,7 @@
 namespace VideoPlatform.ServiceDefaults;
 
 /// <summary>The body of an error (RFC 9457).</summary>
+/// <param name="Detail">What to fix, or else the title: clients of the V-Stack API read only this.</param>
 /// <param name="State">The resource's state, if it is the reason.</param>
 /// <param name="Allowed">The actions that the state allows, if it is the reason.</param>
 public sealed record ProblemBody(
@@ -31,7 +32,15 @@ public sealed class ProblemResult(
                 httpContext,
                 problem.Status,
                 retryAfterSeconds,
-                new ProblemBody(problem.Type, problem.Title, problem.Status, detail, httpContext.Request.Path, state, allowed),
+                new ProblemBody(
+                    problem.Type,
+                    problem.Title,
+                    problem.Status,
+                    detail ?? problem.Title,
+                    httpContext.Request.Path,
+                    state,
+                    allowed
+                ),
                 ErrorJson.Default.ProblemBody,
                 "application/problem+json"
             );

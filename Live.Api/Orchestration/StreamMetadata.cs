@@ -6,6 +6,8 @@ internal static class StreamMetadata
     /// <summary>The key whose value viewers must send. The value is a secret and appears in no event.</summary>
     public const string Entitlement = "entitlement";
 
+    private const string Visibility = "visibility";
+
     public const int MaxEntries = 64;
 
     public const int MaxKey = 64;
@@ -27,10 +29,29 @@ internal static class StreamMetadata
             }
         }
 
+        // These two limit access, so every letter case counts. The keys that were sent stay.
+        foreach (var (key, value) in normalized.ToList())
+        {
+            if (IsEntitlement(key))
+            {
+                normalized.TryAdd(Entitlement, value);
+            }
+            else if (
+                key.Equals(Visibility, StringComparison.OrdinalIgnoreCase)
+                && value.ToLowerInvariant() is ("private" or "unlisted" or "public") and var word
+                && normalized.GetValueOrDefault(Visibility) != "private"
+            )
+            {
+                normalized[Visibility] = word;
+            }
+        }
+
         return normalized;
     }
 
     /// <summary>The entries that events may contain.</summary>
     public static IReadOnlyDictionary<string, string> WithoutEntitlement(IReadOnlyDictionary<string, string> metadata) =>
-        metadata.Where(pair => pair.Key != Entitlement).ToDictionary();
+        metadata.Where(pair => !IsEntitlement(pair.Key)).ToDictionary();
+
+    private static bool IsEntitlement(string key) => key.Equals(Entitlement, StringComparison.OrdinalIgnoreCase);
 }

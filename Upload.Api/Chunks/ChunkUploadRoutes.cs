@@ -39,6 +39,6 @@ public static class ChunkUploadRoutes
         response.Headers.CacheControl = "no-store";
         return Guid.TryParseExact(sessionId, "D", out var id) && await uploads.FindAsync(id, ct) is { } upload
             ? PlainJson.Answer(ChunkUploadStatus.Of(upload), ChunkUploadJson.Default.ChunkUploadStatus)
-            : Problems.UnknownUpload.ToResult(Problems.UnknownUpload.Title);
+            : Problems.UnknownUpload.ToResult();
     }
 }

@@ -33,6 +33,8 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         "Authenticate with `Authorization: Bearer TOKEN`, from a login, or with `X-API-Key`. Errors are `application/problem+json` "
         + "(RFC 9457): `type` is stable and tells them apart,\n`title` is the same for every error of a type, and `detail` says what to "
         + "fix. Resources of other accounts are answered with 404.\n\n"
+        + "Names of fields and parameters can have any letter case, or camelCase. Unknown fields of tokens, keys, users and changes of "
+        + "videos get 400.\nElsewhere `X-Ignored-Fields` names them.\n\n"
         + "Lists are sorted newest first, with `limit` entries per page. Send a page's `next` as `after` to get the following page. "
         + "An `Idempotency-Key` makes creations safe\nto repeat. Requests are limited per account or client address "
         + "(`RateLimit`, `RateLimit-Policy`). Beyond the limit the answer is 429 with `Retry-After`.";
@@ -70,6 +72,11 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
             .. If(operation.IsRateLimited, Problems.TooManyRequests),
             Problems.Unavailable,
         ];
+        if (operation.Request is not null || operation.Parameters.Any(parameter => parameter.In == "query"))
+        {
+            operation.Responses = [.. operation.Responses.Select(each => each with { Headers = [.. each.Headers, Headers.IgnoredFields] })];
+        }
+
         if (operation.IsRateLimited && metadata.GetMetadata<DataPlaneAttribute>() is null)
         {
             operation.Responses = [.. operation.Responses.Select(each => each with { Headers = [.. each.Headers, .. Headers.RateLimits] })];

@@ -64,7 +64,7 @@ export class UploadRow {
   }
 
   get defaultTitle() {
-    return this.name.replace(/\.[^.]*$/, '').slice(0, 255) || this.name;
+    return this.name.replace(/\.(?=\d*[a-z])[a-z\d]{2,5}$/i, '').slice(0, 255) || this.name;
   }
 
   get description() {

@@ -128,13 +128,17 @@ public sealed class DocumentWriter(OpenApiDocument document, Schemas schemas)
             : new OpenApiSchema { Type = JsonSchemaType.String, Format = "binary" };
         if (body.FileField is { } field)
         {
-            schema.Description = "The file. Other fields of the form are ignored.";
+            schema.Description = "The file.";
             schema = new OpenApiSchema
             {
                 Type = JsonSchemaType.Object,
                 Required = new HashSet<string> { field },
                 Properties = new Dictionary<string, IOpenApiSchema> { [field] = schema },
             };
+            foreach (var name in body.TextFields)
+            {
+                ((OpenApiSchema)schema).Properties![name] = new OpenApiSchema { Type = JsonSchemaType.String };
+            }
         }
 
         var example = body is { MediaType: BodyDoc.Json, Example: { } json } ? JsonNode.Parse(json) : body.Example;

@@ -6,6 +6,7 @@ public static class Headers
     public const string RetryAfter = "Retry-After";
     public const string RateLimit = "RateLimit";
     public const string RateLimitPolicy = "RateLimit-Policy";
+    public const string IgnoredFields = "X-Ignored-Fields";
     public const string Location = "Location";
     public const string ETag = "ETag";
     public const string ContentRange = "Content-Range";
@@ -18,6 +19,7 @@ public static class Headers
         [RetryAfter] = "Seconds to wait before retrying the request.",
         [RateLimit] = "What remains of the limit: \"policy\";r=REQUESTS;t=SECONDS until it is fully available again.",
         [RateLimitPolicy] = "The limit: \"policy\";q=REQUESTS;w=SECONDS.",
+        [IgnoredFields] = "The fields and parameters of the request that had no effect: up to 16 names, percent-encoded.",
         [Location] = "The address of the new resource.",
         [ETag] = "The content's validator.",
         [ContentRange] = "The range of bytes in the response, and the total size.",

@@ -5,6 +5,9 @@ namespace VideoPlatform.OpenApi;
 public sealed record BodyDoc(string MediaType, Type? Type = null, string? Example = null, string? FileField = null)
 {
     public const string Json = "application/json";
+
+    /// <summary>The optional fields of a form.</summary>
+    public IReadOnlyList<string> TextFields { get; init; } = [];
 }
 
 public sealed record ResponseDoc(string Status, string Description, BodyDoc? Body = null, params IReadOnlyList<string> Headers);
@@ -43,7 +46,8 @@ public sealed record OperationDoc(string Id, string Summary, string? Method = nu
 
     public OperationDoc Takes<T>(string example, bool optional = false) => Takes(new(BodyDoc.Json, typeof(T), example), optional);
 
-    public OperationDoc TakesForm(string fileField) => Takes(new("multipart/form-data", FileField: fileField));
+    public OperationDoc TakesForm(string fileField, IReadOnlyList<string> textFields) =>
+        Takes(new("multipart/form-data", FileField: fileField) { TextFields = textFields });
 
     public OperationDoc Returns(ResponseDoc response) => Change(() => Responses = [.. Responses, response]);
 

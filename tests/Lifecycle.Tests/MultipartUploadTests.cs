@@ -40,9 +40,9 @@ public sealed class MultipartUploadTests(SharedStore shared, Servers servers) : 
     [InlineData("""{"filename":"a.mp4"}""", 400, "invalid-field")]
     [InlineData("""{"total_size":1}""", 400, "invalid-field")]
     [InlineData("""{"filename":" \u0000/","total_size":1}""", 400, "invalid-field")]
-    [InlineData("""{"filename":"a.mp4","total_size":"one"}""", 400, "malformed-body")]
-    [InlineData("""{"filename":"a.mp4","total_size":99999999999999999999}""", 400, "malformed-body")]
-    [InlineData("""[]""", 400, "malformed-body")]
+    [InlineData("""{"filename":"a.mp4","total_size":"one"}""", 400, "invalid-field")]
+    [InlineData("""{"filename":"a.mp4","total_size":99999999999999999999}""", 400, "invalid-field")]
+    [InlineData("""[]""", 400, "invalid-field")]
     [InlineData("""{"filename":"a.mp4","total_size":67108865}""", 413, "too-large")]
     public async Task A_session_out_of_bounds_is_refused(string body, int status, string code)
     {

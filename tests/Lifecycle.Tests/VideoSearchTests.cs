@@ -51,6 +51,12 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
     [InlineData("tag=su", "")]
     [InlineData("visibility=public", "3")]
     [InlineData("visibility=public&q=sea", "")]
+    [InlineData("Status=PENDING+&limit=", "1 2 3")]
+    [InlineData("visibility=Public", "3")]
+    [InlineData("createdAfter=2999-01-01", "")]
+    [InlineData("created_before=2999-01-01T00:00:00+01:00", "1 2 3")]
+    [InlineData("created_after=20200101", "1 2 3")]
+    [InlineData("created_after=Fri,+17+Jan+2020+09:55:00+GMT", "1 2 3")]
     [InlineData("status=pending", "1 2 3")]
     [InlineData("status=ready", "")]
     [InlineData("status=ready&q=sea", "")]
@@ -219,7 +225,7 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
     [InlineData("sort=relevance")]
     [InlineData("visibility=secret")]
     [InlineData("created_after=yesterday")]
-    [InlineData("status=deleted+")]
+    [InlineData("status=removed")]
     [InlineData("after=01947210-5d20-7a8f-a1c4-6e9b30d2f584&sort=title")]
     [InlineData("after=01947210-5d20-7a8f-a1c4-6e9b30d2f584~!&sort=title")]
     [InlineData("after=01947210-5d20-7a8f-a1c4-6e9b30d2f584~AA&sort=title")]
@@ -258,7 +264,7 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
                 [
                     new("-created_at", "8007 4007 7"),
                     new("created_at", "7 4007 8007"),
-                    new("title", "4007 7 8007"),
+                    new("title", "7 4007 8007"),
                     new("relevance", "8007 4007 7"),
                 ]
         )
@@ -304,7 +310,7 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
                 with made as (
                     insert into videos (id, state, owner_id, file_name)
                     select lpad(to_hex(i), 32, '0')::uuid, 'UPLOADED', $1, $4 from generate_series($2, $3) i returning id)
-                insert into video_words select id, $1, to_tsvector('simple', $4) from made
+                insert into video_words select id, $1, to_tsvector('simple', $4) || '=2' from made
                 """,
                 _owner,
                 first,

@@ -236,14 +236,15 @@ public sealed class ValidationTests(LiveFixture live) : IClassFixture<LiveFixtur
                     [" region "] = " eu ",
                     ["empty"] = "  ",
                     ["  "] = "nothing",
-                    ["entitlement"] = " gold ",
+                    ["Entitlement"] = " gold ",
+                    ["Visibility"] = "Unlisted",
                 }
             )
         );
         await live.Store.UntilAsync(id, "PROVISIONING AwaitLifecycleConfirmation");
         var stream = (await Host.GetAsync($"/streams/{id}")).Json;
         Assert.Equal(
-            ["entitlement=gold", "region=eu"],
+            ["Entitlement=gold", "Visibility=Unlisted", "entitlement=gold", "region=eu", "visibility=unlisted"],
             stream
                 .GetProperty("metadata")
                 .EnumerateObject()
@@ -256,7 +257,7 @@ public sealed class ValidationTests(LiveFixture live) : IClassFixture<LiveFixtur
         await using var tap = await live.Servers.TapAsync();
         var told = Requests.NewId();
         await Host.PostAsync(
-            Requests.Stream(told, metadata: new Dictionary<string, string> { ["region"] = "eu", ["entitlement"] = "gold" })
+            Requests.Stream(told, metadata: new Dictionary<string, string> { ["region"] = "eu", ["Entitlement"] = "gold" })
         );
         var heard = Assert.Single(await tap.HearsAsync(told, "StreamProvisionRequested"));
         Assert.Equal("""{"region":"eu"}""", heard.Body.GetProperty("detail").GetProperty("metadata").GetRawText());

@@ -23,8 +23,9 @@ public sealed class ListPageTests(Site site) : IClassFixture<Site>
         site.Answer("/api/v1/videos", 200, Fixtures.Videos);
         var (_, html, _) = await site.OpenAsync("/library?q=sea&status=ready&visibility=public&tag=a%26b&since=week&view=table");
         var asked = site.Addresses.Last(address => address.StartsWith("/api/v1/videos?", StringComparison.Ordinal));
-        Assert.All((string[])["q=sea", "status=ready", "visibility=public", "tag=a%26b", "sort=relevance", "created_after="], filter =>
-            Assert.Contains(filter, asked, StringComparison.Ordinal)
+        Assert.All(
+            (string[])["q=sea", "status=ready", "visibility=public", "tag=a%26b", "sort=relevance", "scope=own", "created_after="],
+            filter => Assert.Contains(filter, asked, StringComparison.Ordinal)
         );
         Assert.Contains(
             "?q=sea&amp;status=ready&amp;visibility=public&amp;tag=a%26b&amp;since=week&amp;view=table&amp;after=x",

@@ -11,15 +11,18 @@ public sealed class PageStateTests(Site site) : IClassFixture<Site>
     [Fact]
     public async Task The_front_page_lists_public_videos_and_marks_what_a_search_found()
     {
-        site.Answer(
-            "/api/v1/public/videos",
-            200,
-            $$"""{"videos":[{"id":"{{Id}}","title":"Harbour","status":"ready","highlight":"by the \u0002sea\u0003"}],"next":"n"}"""
-        );
+        const string Found =
+            $$"""{"videos":[{"id":"{{Id}}","title":"Harbour","status":"ready","highlight":"by the \u0002sea\u0003"}],"next":"n"}""";
+        site.Answer("/api/v1/public/videos", 200, Found);
+        site.Answer("/api/v1/videos", 200, Found);
         await AssertShowsAsync("/", "New videos", $"/watch/{Id}", "?after=n");
         await AssertShowsAsync("/?q=sea", "Results for", "<mark>sea</mark>", "?q=sea&after=n");
 
-        site.Answer("/api/v1/public/videos", 200, """{"videos":[]}""");
+        Assert.Contains("/api/v1/videos?q=sea&limit=24&scope=own_and_public&sort=relevance", site.Addresses);
+        await AssertShowsAsync("/library", "class=\"search\" action=\"/\"");
+
+        site.Answer("/api/v1/videos", 200, """{"videos":[]}""");
+        Assert.Contains("Harbour", (await site.OpenAsync("/?q=sea", isSignedIn: false)).Html, StringComparison.Ordinal);
         await AssertShowsAsync("/?q=sea", "Nothing found", "/library?q=sea");
     }
 

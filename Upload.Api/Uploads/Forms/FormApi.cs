@@ -15,7 +15,4 @@ internal sealed record FormApi(string Scope, string Field, Problem NoFile, Probl
 
     /// <summary>The Transcoding API. A file that is clearly not a video is refused; otherwise the plan task does that.</summary>
     public static readonly FormApi Transcoding = new("POST /api/v1/videos/upload", "video", Problems.NoVideo, Problems.Unavailable);
-
-    /// <summary>Creates a problem's answer. The V-Stack API's clients read the detail.</summary>
-    public ProblemResult Refuse(Problem problem) => problem.ToResult(this == VStack ? problem.Title : null);
 }

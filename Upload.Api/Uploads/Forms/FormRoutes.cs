@@ -53,7 +53,8 @@ public static class FormRoutes
             )
             .Describe("upload", "Upload a file, with or without an account")
             .Reads(_headers)
-            .TakesForm("file")
+            .TakesForm("file", SentFields.Names)
+            .Fails(Problems.InvalidField)
             .Returns<UploadAccepted>(201, "The file is stored durably.", $$"""{"videoId":"{{Example.Video}}"}""")
             .WithHeaders(Headers.Location)
             .Fails(Problems.NoFile)
@@ -62,7 +63,8 @@ public static class FormRoutes
         open.MapPost("/upload/{videoId}", UploadWithIdAsync)
             .WithTags("Chunk store uploads")
             .Describe("uploadToChunkStore", "Upload a video under an id from the metadata service")
-            .TakesForm("video")
+            .TakesForm("video", SentFields.Names)
+            .Fails(Problems.InvalidField)
             .Returns<ChunkUploadAccepted>(200, "The file is stored durably and its processing starts.", AcceptedExample)
             .Fails(Problems.NoVideo, Problems.NoTitle, Problems.UnsupportedFormat, Problems.EmptyFile, Problems.VideoTaken)
             .Fails(Problems.TooLarge, Problems.StorageFailure);
@@ -75,7 +77,8 @@ public static class FormRoutes
             .DisableAntiforgery()
             .Describe("uploadVideo", "Upload a video")
             .Reads(_headers)
-            .TakesForm("video")
+            .TakesForm("video", SentFields.Names)
+            .Fails(Problems.InvalidField)
             .Returns<VideoBody>(
                 201,
                 "The file is stored durably. Its duration, size and codec are omitted if reading them takes more than 2 s."
@@ -124,18 +127,18 @@ public static class FormRoutes
 
         if (!Guid.TryParseExact(videoId, "D", out var id) || id == Guid.Empty)
         {
-            return FormApi.VStack.Refuse(Problems.UnknownVideo);
+            return Problems.UnknownVideo.ToResult();
         }
 
         try
         {
             return await uploads.IsTakenAsync(id, ct)
-                ? FormApi.VStack.Refuse(Problems.VideoTaken)
+                ? Problems.VideoTaken.ToResult()
                 : await form.ReceiveAsync(context, uploader, [FormApi.VStack], id, ct);
         }
         catch (PostgresException exception) when (exception.SqlState == PostgresErrorCodes.UniqueViolation)
         {
-            return FormApi.VStack.Refuse(Problems.VideoTaken); // by a concurrent request
+            return Problems.VideoTaken.ToResult(); // by a concurrent request
         }
     }
 }

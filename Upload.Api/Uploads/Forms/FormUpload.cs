@@ -121,12 +121,12 @@ internal sealed partial class FormUpload(
         using var file = await form.FindFileAsync(apis, ct);
         if (file is null)
         {
-            return apis[0].Refuse(apis[0].NoFile);
+            return apis[0].NoFile.ToResult();
         }
 
         if (file.Api == FormApi.VStack && !ChunkUploadRules.IsSupported(file.Name))
         {
-            return file.Api.Refuse(Problems.UnsupportedFormat);
+            return Problems.UnsupportedFormat.ToResult();
         }
 
         var held =
@@ -139,7 +139,12 @@ internal sealed partial class FormUpload(
             { Outcome: KeyOutcome.Answered, Source: var first } => await CompareAsync(form, file, video, first, ct),
             _ => await source.StoreAsync(form, file, video, ct),
         };
-        return problem is null ? await AnswerAsync(file.Api, held?.VideoId ?? video.Id, form.Request, ct) : file.Api.Refuse(problem);
+        if (held is { Outcome: KeyOutcome.Answered })
+        {
+            form.Fields.Discard();
+        }
+
+        return problem is null ? await AnswerAsync(file.Api, held?.VideoId ?? video.Id, form.Request, ct) : problem.ToResult();
     }
 
     /// <summary>Reads the body of a repeated request, because only the same body gets the first answer again.</summary>

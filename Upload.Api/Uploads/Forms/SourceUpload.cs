@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Chunks;
+using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Objects;
 
 namespace Upload.Api.Uploads.Forms;
@@ -39,8 +40,18 @@ internal sealed class SourceUpload(
         var (token, isStored) = (0L, false);
         try
         {
+            var early = FieldsOf(form, file, video); // refuses before the transfer, if the fields precede the file
             var use = video.Token is { } issued ? new UploadTokenUse(issued.Id, TimeSpan.Zero) : null;
-            token = await uploads.BeginAsync(video.Id, video.OwnerId, video.Client, file.Name, isPartial: false, use, ct);
+            token = await uploads.BeginAsync(
+                video.Id,
+                video.OwnerId,
+                video.Client,
+                file.Name,
+                isPartial: false,
+                use,
+                new(Visibility: early.Visibility),
+                ct
+            );
             await using Heartbeat heartbeat = new(uploads.HeartbeatInterval, stop => RenewAsync(video, token, stop), time);
             using var lasting = CancellationTokenSource.CreateLinkedTokenSource(ct, heartbeat.Lost);
             ct = lasting.Token;
@@ -72,15 +83,16 @@ internal sealed class SourceUpload(
                 return problem;
             }
 
+            var fields = FieldsOf(form, file, video);
             if (file.Api == FormApi.VStack)
             {
-                await chunkUploads.OpenAsync(Guid.NewGuid(), video.Id, form.Title!, ct);
+                await chunkUploads.OpenAsync(Guid.NewGuid(), video.Id, form.Fields.Title!, ct);
             }
 
             // The first step fails if the lease has expired: upload cleanup or a retry with the same key has claimed the upload.
             var bytes = file.Digests.Bytes;
             isStored =
-                await uploads.BytesSentAsync(video.Id, token, bytes, file.Hashes, ct) == TransitionOutcome.Moved
+                await uploads.BytesSentAsync(video.Id, token, bytes, file.Hashes, fields, ct) == TransitionOutcome.Moved
                 && await completion.FinishAsync(video.Id, s3Upload, bytes, parts);
             return isStored ? null : file.Api.StorageFailure;
         }
@@ -91,6 +103,20 @@ internal sealed class SourceUpload(
                 await RemoveAsync(video, token);
             }
         }
+    }
+
+    /// <exception cref="BodyException">The video cannot have the visibility that the form asks for.</exception>
+    private static UploadFields FieldsOf(UploadForm form, UploadedFile file, NewVideo video)
+    {
+        var refusal = form.Fields.Read(video.Token, out var fields)
+            ?? (
+                fields.Visibility != OwnerFields.Private ? null
+                : video.OwnerId is null ? "visibility can be private only with an account: only an owner can play a private video."
+                : file.Api == FormApi.VStack
+                    ? "visibility cannot be private, because storage nodes serve everyone. Name the file's field 'file'."
+                : null
+            );
+        return refusal is null ? fields : throw new BodyException(Problems.InvalidField, refusal);
     }
 
     /// <returns><see langword="false"/> if the upload's lease is lost, which ends the transfer.</returns>

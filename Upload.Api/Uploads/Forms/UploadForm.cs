@@ -1,6 +1,7 @@
 using System.IO.Hashing;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Unicode;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Net.Http.Headers;
 using Upload.Api.Chunks;
@@ -33,20 +34,22 @@ internal sealed class UploadForm : IDisposable
     private const int HeaderBytes = 16 * 1024;
 
     /// <summary>Maximum number of form fields before the file.</summary>
-    private const int PartsBefore = 32;
+    private const int PartsBefore = 64;
 
-    /// <summary>Enough for the longest valid title in UTF-8. A longer text is cut, but remains too long to be valid.</summary>
-    private const int TitleBytes = 4096;
+    /// <summary>Enough for the longest valid description in UTF-8. A longer text is cut, but remains too long to be valid.</summary>
+    private const int FieldBytes = 64 * 1024;
 
     private readonly List<Digest>[] _sent;
     private readonly RunningDigests _digests;
     private readonly HashingStream _body;
     private readonly MultipartReader? _reader;
+    private byte[]? _field;
 
     /// <param name="sent">The digests in each of the request's headers.</param>
     public UploadForm(HttpRequest request, long maxBytes, params List<Digest>[] sent)
     {
         Request = request;
+        Fields = new(request.HttpContext);
         Length = request.ContentLength;
         _sent = sent;
         _digests = new(sent.SelectMany(header => header));
@@ -66,8 +69,8 @@ internal sealed class UploadForm : IDisposable
     /// <summary>The request's length, if known: an upper bound of the file's size.</summary>
     public long? Length { get; }
 
-    /// <summary>The first field <c>title</c> that has been read, trimmed.</summary>
-    public string? Title { get; private set; }
+    /// <summary>The fields that have been read so far.</summary>
+    public SentFields Fields { get; }
 
     /// <summary>Reads up to the first byte of the file.</summary>
     /// <returns>The first part with the field of one of these APIs, or <see langword="null"/> if there is none.</returns>
@@ -82,12 +85,17 @@ internal sealed class UploadForm : IDisposable
                 }
 
                 var (name, fileName) = NamesOf(section);
-                if (apis.FirstOrDefault(each => each.Field == name) is { } api)
+                if (
+                    apis.FirstOrDefault(each =>
+                        each.Field == name || (fileName is not null && each.Field.Equals(name, StringComparison.OrdinalIgnoreCase))
+                    ) is
+                    { } api
+                )
                 {
                     return FileOf(section, api, fileName);
                 }
 
-                await ReadTitleAsync(section, name, ct);
+                await ReadFieldAsync(section, name, ct);
             }
 
             throw new InvalidDataException($"The form has more than {PartsBefore} fields before the file. Send the file earlier.");
@@ -99,7 +107,7 @@ internal sealed class UploadForm : IDisposable
         {
             while (await _reader!.ReadNextSectionAsync(ct) is { } section)
             {
-                await ReadTitleAsync(section, NamesOf(section).Name, ct);
+                await ReadFieldAsync(section, NamesOf(section).Name, ct);
             }
 
             await _body.CopyToAsync(Stream.Null, ct);
@@ -107,7 +115,7 @@ internal sealed class UploadForm : IDisposable
             // By RFC 9530 a request's digest covers the whole multipart content, but clients that know only their file send the file's.
             return !file.Digests.Match(file.Sent) || !_sent.All(header => file.Digests.Match(header) || _digests.Match(header))
                     ? Problems.DigestMismatch
-                : file.Api == FormApi.VStack && !ChunkUploadRules.IsTitle(Title) ? Problems.NoTitle
+                : file.Api == FormApi.VStack && !ChunkUploadRules.IsTitle(Fields.Title) ? Problems.NoTitle
                 : null;
         });
 
@@ -133,14 +141,22 @@ internal sealed class UploadForm : IDisposable
         return new(api, FileNames.Clean(fileName), new HashingStream(body, digests), digests, sent);
     }
 
-    private async Task ReadTitleAsync(MultipartSection section, string? name, CancellationToken ct)
+    private async Task ReadFieldAsync(MultipartSection section, string? name, CancellationToken ct)
     {
-        if (name == "title" && Title is null)
+        if (name is null || SentFields.Find(name) is null)
         {
-            var bytes = new byte[TitleBytes];
-            var length = await section.Body.ReadAtLeastAsync(bytes, TitleBytes, throwOnEndOfStream: false, ct);
-            Title = Encoding.UTF8.GetString(bytes, 0, length).Trim();
+            Fields.Add(name ?? "", null);
+            return;
         }
+
+        _field ??= new byte[FieldBytes];
+        var length = await section.Body.ReadAtLeastAsync(_field, FieldBytes, throwOnEndOfStream: false, ct);
+        // Some HTTP libraries label their parts ISO-8859-1, whatever they contain.
+        var isLatin1 =
+            !Utf8.IsValid(_field.AsSpan(0, length))
+            && section.ContentType?.Contains("iso-8859-1", StringComparison.OrdinalIgnoreCase) == true;
+        using StreamReader text = new(new MemoryStream(_field, 0, length), isLatin1 ? Encoding.Latin1 : Encoding.UTF8);
+        Fields.Add(name, await text.ReadToEndAsync(ct));
     }
 
     private static (string? Name, string? FileName) NamesOf(MultipartSection section)

@@ -1,9 +1,18 @@
 using Lifecycle.Contracts.Videos;
+using VideoPlatform.Management.Requests;
 
 namespace Upload.Api.Uploads.Sessions;
 
 /// <summary>The body of <c>POST /api/v1/uploads/initiate</c>.</summary>
-public sealed record InitiateRequest(string? Filename, long? TotalSize);
+/// <param name="Visibility">public, unlisted or private.</param>
+public sealed record InitiateRequest(
+    string? Filename,
+    long? TotalSize,
+    string? Title = null,
+    string? Description = null,
+    [property: Field(FieldSyntax.CommaList)] IReadOnlyList<string?>? Tags = null,
+    [property: Field(FieldSyntax.Keyword, LimitsAccess = true)] string? Visibility = null
+);
 
 /// <summary>An upload in parts.</summary>
 /// <param name="PartSize">Size in bytes of every part except the last.</param>

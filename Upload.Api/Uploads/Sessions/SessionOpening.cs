@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Storage;
+using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Objects;
 
 namespace Upload.Api.Uploads.Sessions;
@@ -10,6 +11,7 @@ internal sealed record SessionRequest(
     UploadKind Kind,
     string? FileName,
     long TotalBytes,
+    UploadFields Fields,
     string? Metadata = null,
     string? Concat = null,
     string? IdempotencyKey = null,
@@ -50,7 +52,6 @@ internal sealed class SessionOpening(
             request.Token?.VideoId is { } videoId
             && await sessions.FindByVideoAsync(videoId, ct) is { FileName: not null } begun
             && IsSame(begun, request)
-            && begun.Metadata == request.Metadata
         )
         {
             return new(begun, null, IsContinued: true);
@@ -98,7 +99,7 @@ internal sealed class SessionOpening(
         var isPartial = request.Kind == UploadKind.Partial;
         // A finished upload can be queried for as long as it could take.
         var use = request.Token is { } issued ? new UploadTokenUse(issued.Id, 2 * options.Value.SessionLife) : null;
-        var token = await uploads.BeginAsync(session.VideoId, request.OwnerId, null, request.FileName, isPartial, use, ct);
+        var token = await uploads.BeginAsync(session.VideoId, request.OwnerId, null, request.FileName, isPartial, use, request.Fields, ct);
         var outcome = OpenOutcome.TakenOver;
         try
         {
@@ -131,5 +132,6 @@ internal sealed class SessionOpening(
         IsSame(earlier, request) ? new(earlier, null) : OpenedSession.Refused(Problems.IdempotencyReused);
 
     private static bool IsSame(UploadSession earlier, SessionRequest request) =>
-        (earlier.Kind, earlier.TotalBytes, earlier.FileName) == (request.Kind, request.TotalBytes, request.FileName);
+        (earlier.Kind, earlier.TotalBytes, earlier.FileName, earlier.Metadata)
+        == (request.Kind, request.TotalBytes, request.FileName, request.Metadata);
 }

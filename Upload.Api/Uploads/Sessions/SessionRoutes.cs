@@ -1,5 +1,8 @@
 using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
 using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Descriptions;
 using Upload.Api.Uploads.Tokens;
 using VideoPlatform.Management.Limiting;
 using VideoPlatform.Management.Videos;
@@ -101,12 +104,24 @@ public static class SessionRoutes
             return Problems.MalformedHeader.ToResult(IdempotencyHeader.Rule);
         }
 
+        SentFields sent = new(context);
+        sent.Add("title", request.Title);
+        sent.Add("description", request.Description);
+        sent.Add("visibility", request.Visibility);
+        sent.AddTags(request.Tags ?? []);
+        if (sent.Read(uploader.Token, out var fields) is { } refusal)
+        {
+            return Problems.InvalidField.ToResult(refusal);
+        }
+
         var opened = await opening.OpenAsync(
             new(
                 uploader.OwnerId,
                 UploadKind.Parts,
                 fileName,
                 request.TotalSize.Value,
+                fields,
+                Metadata: fields == (uploader.Token?.Fields ?? UploadFields.None) ? null : HashOf(fields),
                 // An upload token is its own key. Keys of its owner must not lead to the owner's uploads.
                 IdempotencyKey: uploader.Token is null ? key : null,
                 Token: uploader.Token
@@ -245,6 +260,14 @@ public static class SessionRoutes
         && uploader.MayUse(session)
             ? session
             : null;
+
+    /// <summary>Tells a repeated request from one with other fields.</summary>
+    private static string HashOf(UploadFields fields) =>
+        Convert.ToHexString(
+            SHA256.HashData(
+                Encoding.UTF8.GetBytes(string.Join('\0', [fields.Title, fields.Description, fields.Visibility, .. fields.Tags ?? []]))
+            )
+        );
 
     private static ProblemResult Conflict(UploadSession session) =>
         new(

@@ -1,10 +1,20 @@
+using VideoPlatform.Management.Requests;
+
 namespace Upload.Api.Uploads.Tokens;
 
 /// <param name="MaxBytes">The largest file. Default: the server's limit.</param>
 /// <param name="ExpiresIn">Seconds in which an upload can begin, 60 to 604800. Default: 3600.</param>
 /// <param name="Title">The video's title. Default: from the file name.</param>
-/// <param name="Visibility">public, unlisted or private.</param>
-public sealed record UploadTokenRequest(long? MaxBytes = null, int? ExpiresIn = null, string? Title = null, string? Visibility = null);
+/// <param name="Visibility">public, unlisted or private. The token's holder can only choose a narrower one.</param>
+[StrictBody]
+public sealed record UploadTokenRequest(
+    long? MaxBytes = null,
+    int? ExpiresIn = null,
+    [property: Field(FieldSyntax.Trimmed)] string? Title = null,
+    [property: Field(FieldSyntax.Keyword)] string? Visibility = null,
+    string? Description = null,
+    [property: Field(FieldSyntax.CommaList)] IReadOnlyList<string?>? Tags = null
+);
 
 /// <param name="Token">The token. Only the response that creates it contains it and the two addresses.</param>
 /// <param name="UploadUrl">Where a form can be sent, with the token.</param>
@@ -17,12 +27,26 @@ public sealed record UploadTokenBody(
     long MaxBytes,
     string? Title,
     string? Visibility,
+    string? Description,
+    IReadOnlyList<string>? Tags,
     string? UploadUrl,
     string? TusUrl
 )
 {
     public static UploadTokenBody Of(UploadToken token) =>
-        new(token.Id, null, token.CreatedAt, token.ExpiresAt, token.MaxBytes, token.Title, token.Visibility, null, null);
+        new(
+            token.Id,
+            null,
+            token.CreatedAt,
+            token.ExpiresAt,
+            token.MaxBytes,
+            token.Fields.Title,
+            token.Fields.Visibility,
+            token.Fields.Description,
+            token.Fields.Tags,
+            null,
+            null
+        );
 
     /// <param name="origin">The origin of the request, to which clients can send uploads too.</param>
     public static UploadTokenBody Of(UploadToken token, string secret, string origin) =>

@@ -82,8 +82,7 @@ public static class UploadTokenRoutes
             caller.UserId,
             hash,
             request.MaxBytes ?? options.Value.MaxBytes,
-            request.Title?.Trim(),
-            request.Visibility,
+            new(request.Title, request.Description, request.Tags is null ? null : VideoPatch.ReadTags(request.Tags), request.Visibility),
             TimeSpan.FromSeconds(request.ExpiresIn ?? DefaultSeconds),
             options.Value.MaxTokens,
             ct
@@ -121,8 +120,9 @@ public static class UploadTokenRoutes
     private static string? RuleBrokenBy(UploadTokenRequest request, UploadOptions options) =>
         request.MaxBytes is { } bytes && (bytes < 1 || bytes > options.MaxBytes) ? $"max_bytes must be between 1 and {options.MaxBytes}."
         : request.ExpiresIn is < MinSeconds or > MaxSeconds ? $"expires_in must be between {MinSeconds} and {MaxSeconds} seconds."
-        : request.Title is { } title && (title.Trim().Length is 0 or > VideoPatch.MaxTitleChars || !title.IsText())
-            ? $"title must have 1 to {VideoPatch.MaxTitleChars} characters."
+        : request.Title is { } title && !VideoPatch.IsTitle(title) ? VideoPatch.TitleRule
+        : request.Description is { } description && !VideoPatch.IsDescription(description) ? VideoPatch.DescriptionRule
+        : request.Tags is { } tags && VideoPatch.ReadTags(tags) is null ? VideoPatch.TagRule
         : request.Visibility is { } visibility && !VideoPatch.Visibilities.Contains(visibility) ? VideoPatch.VisibilityRule
         : null;
 }

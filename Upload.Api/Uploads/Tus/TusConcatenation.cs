@@ -1,3 +1,4 @@
+using Lifecycle.Store.Descriptions;
 using Upload.Api.Uploads.Sessions;
 
 namespace Upload.Api.Uploads.Tus;
@@ -29,6 +30,7 @@ internal sealed class TusConcatenation(
         string concat,
         string? metadata,
         string? fileName,
+        UploadFields fields,
         CancellationToken ct
     )
     {
@@ -63,7 +65,7 @@ internal sealed class TusConcatenation(
         }
 
         var opened = await opening.OpenAsync(
-            new(caller.UserId, UploadKind.Final, fileName, pieces.Sum(piece => piece.TotalBytes), metadata, concat),
+            new(caller.UserId, UploadKind.Final, fileName, pieces.Sum(piece => piece.TotalBytes), fields, metadata, concat),
             ct
         );
         return opened.Session is { } session ? await MakeAsync(session, pieces, concat, ct) : opened;

@@ -10,7 +10,8 @@ internal sealed class TusCreation(SessionOpening opening, TusAppending appending
     public async Task<IResult> CreateAsync(HttpContext context, Uploader uploader, CancellationToken ct)
     {
         var request = context.Request;
-        if (!TusHeaders.TryMetadata(request, out var metadata, out var fileName))
+        SentFields sent = new(context);
+        if (!TusHeaders.TryMetadata(request, sent, out var metadata, out var fileName))
         {
             return Problems.MalformedHeader.ToResult(
                 $"{TusHeaders.UploadMetadata} must be a comma-separated list of different keys with base64 values."
@@ -42,6 +43,16 @@ internal sealed class TusCreation(SessionOpening opening, TusAppending appending
             return Problems.Forbidden.ToResult($"An upload token makes one upload. Send the file without {TusHeaders.UploadConcat}.");
         }
 
+        if (sent.Read(uploader.Token, out var fields) is { } refusal)
+        {
+            return Problems.InvalidField.ToResult(refusal);
+        }
+
+        if (pieces is [])
+        {
+            sent.Discard(); // by the protocol, a final upload does not inherit the metadata of its partial uploads
+        }
+
         if (pieces is { Count: > 0 })
         {
             return length is null
@@ -53,6 +64,7 @@ internal sealed class TusCreation(SessionOpening opening, TusAppending appending
                         request.Headers[TusHeaders.UploadConcat].ToString(),
                         metadata,
                         fileName,
+                        fields,
                         ct
                     )
                 )
@@ -79,7 +91,7 @@ internal sealed class TusCreation(SessionOpening opening, TusAppending appending
 
         var kind = pieces is null ? UploadKind.Tus : UploadKind.Partial;
         var opened = await opening.OpenAsync(
-            new(uploader.OwnerId, kind, fileName, bytes, metadata, pieces is null ? null : "partial", Token: uploader.Token),
+            new(uploader.OwnerId, kind, fileName, bytes, fields, metadata, pieces is null ? null : "partial", Token: uploader.Token),
             ct
         );
         // The body has the file's first bytes, which a continued upload may have already. The answer says where to go on.

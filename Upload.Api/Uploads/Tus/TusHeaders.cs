@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using Lifecycle.Store.Descriptions;
+using VideoPlatform.Management.Requests;
 
 namespace Upload.Api.Uploads.Tus;
 
@@ -15,7 +17,8 @@ internal static class TusHeaders
     /// <summary>The response headers that CORS exposes to web pages.</summary>
     public const string Readable =
         "Location, Retry-After, Tus-Resumable, Tus-Version, Tus-Extension, Tus-Max-Size, Tus-Checksum-Algorithm, "
-        + "Upload-Offset, Upload-Length, Upload-Metadata, Upload-Expires, Upload-Concat, X-Video-Id";
+        + "Upload-Offset, Upload-Length, Upload-Metadata, Upload-Expires, Upload-Concat, X-Video-Id, "
+        + Headers.IgnoredFields;
 
     public const string Resumable = "Tus-Resumable";
     public const string UploadOffset = "Upload-Offset";
@@ -65,7 +68,7 @@ internal static class TusHeaders
     /// <summary>Parses pairs of a unique key and a base64 value, which can be empty.</summary>
     /// <param name="metadata">The header as it was sent, for the answers to HEAD.</param>
     /// <param name="fileName">The value of the key <c>filename</c> or <c>name</c>.</param>
-    public static bool TryMetadata(HttpRequest request, out string? metadata, out string? fileName)
+    public static bool TryMetadata(HttpRequest request, SentFields fields, out string? metadata, out string? fileName)
     {
         (metadata, fileName) = (null, null);
         if (request.Headers[UploadMetadata].ToString() is not { Length: > 0 } text)
@@ -96,8 +99,36 @@ internal static class TusHeaders
         }
 
         metadata = text;
-        fileName = FileNames.Clean(pairs.GetValueOrDefault("filename") ?? pairs.GetValueOrDefault("name"));
+        fileName = FileNames.Clean(ReadFields(pairs, fields));
         return true;
+    }
+
+    /// <returns>The name of the file.</returns>
+    private static string? ReadFields(Dictionary<string, string> pairs, SentFields fields)
+    {
+        // The type is read from the file itself.
+        foreach (var (key, value) in pairs.Where(pair => FieldNames.KeyOf(pair.Key) is not ("filename" or "name" or "filetype" or "type")))
+        {
+            fields.Add(key, value);
+        }
+
+        var (fileName, name) = (ValueOf("filename"), ValueOf("name"));
+        // Some clients send the file's name in both keys, and let the user edit the second.
+        if (
+            name is not null
+            && fields.Title is null
+            && name != FileNames.Clean(fileName ?? name)
+            && name != fileName
+            && (fileName is not null || MediaExtensions.Remove(name) == name)
+        )
+        {
+            fields.Add("title", MediaExtensions.Remove(name));
+        }
+
+        return fileName ?? name;
+
+        string? ValueOf(string key) =>
+            pairs.GetValueOrDefault(key) ?? pairs.FirstOrDefault(pair => FieldNames.KeyOf(pair.Key) == key).Value;
     }
 
     public static bool TryChecksum(HttpRequest request, out Digest? checksum)

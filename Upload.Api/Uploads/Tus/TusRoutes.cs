@@ -89,7 +89,7 @@ public static class TusRoutes
             .Note("Upload-Offset says where.")
             .Reads(_version)
             .Header(TusHeaders.UploadLength, "The upload's size in bytes; omitted for a final upload.")
-            .Header(TusHeaders.UploadMetadata, "Keys with base64 values. `filename` sets the file's name.")
+            .Header(TusHeaders.UploadMetadata, "Keys with base64 values: `filename`, `title`, `description`, `tags`, `visibility`.")
             .Header(TusHeaders.UploadConcat, "`partial`, or `final;` followed by the addresses of the partial uploads to join.")
             .Reads(_checksum)
             .Takes(new(TusHeaders.OffsetOctetStream), optional: true)
@@ -98,7 +98,7 @@ public static class TusRoutes
             .Fails(Problems.EmptyFile, Problems.MalformedHeader, Problems.Forbidden, Problems.UnknownUpload, Problems.UploadIncomplete)
             .Fails(Problems.StateConflict, Problems.UploadTokenUsed, Problems.UnknownTusVersion, Problems.TooLarge)
             .Fails(Problems.UnsupportedMediaType, Problems.UploadLocked, Problems.QuotaExceeded, Problems.ChecksumMismatch)
-            .Fails(Problems.InsufficientStorage);
+            .Fails(Problems.InsufficientStorage, Problems.InvalidField);
 
         var upload = files.Map("/{fileId}", OnFileAsync).IsDataPlane();
         upload

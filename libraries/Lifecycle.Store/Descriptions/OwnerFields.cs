@@ -25,13 +25,7 @@ public sealed record OwnerFields(
     private const string Untitled = "Untitled";
 
     /// <returns>The title, or else the name of the file without its extension.</returns>
-    internal string TitleOr(string? fileName) =>
-        Title
-        ?? (
-            string.IsNullOrEmpty(fileName) ? Untitled
-            : fileName.LastIndexOf('.') is > 0 and var dot ? fileName[..dot]
-            : fileName
-        );
+    internal string TitleOr(string? fileName) => Title ?? (string.IsNullOrEmpty(fileName) ? Untitled : MediaExtensions.Remove(fileName));
 
     /// <param name="first">The index of the first of the <see cref="Columns"/>.</param>
     internal static OwnerFields Read(NpgsqlDataReader row, int first) =>

@@ -5,21 +5,31 @@ using System.Text.RegularExpressions;
 namespace Lifecycle.Store.Descriptions;
 
 /// <param name="Text">The word in the form in which it is stored and searched.</param>
-public readonly record struct Word(int Start, int Length, string Text)
+/// <param name="Written">The word in lower case, with its accents, as release 09ba5978 stores and searches it.</param>
+public readonly record struct Word(int Start, int Length, string Text, string Written)
 {
     public int End => Start + Length;
 }
 
 /// <summary>
 /// Splits texts and search queries into words by the same rules, so that each word of a text finds it. A word is a sequence of letters and
-/// digits, regardless of case. Scripts without spaces between words are split into characters.
+/// digits, regardless of case and accents. Scripts without spaces between words are split into characters.
 /// </summary>
 public static partial class SearchText
 {
     /// <summary>Longer words are cut: Postgres cannot index words of more than 2 kB.</summary>
     private const int MaxWordChars = 100;
 
-    public static IEnumerable<Word> WordsOf(string text)
+    /// <summary>Precedes the words of a file name, which only the owner may search. No typed word begins with it.</summary>
+    private const char FileMark = '/';
+
+    public static IEnumerable<Word> WordsOf(string text) => Split(text).Where(word => word.Text.Length > 0);
+
+    /// <summary>Returns the words of a file name as a <c>tsvector</c>.</summary>
+    internal static string FileVector(string? name) =>
+        string.Join(' ', WordsOf(name ?? "").Select((word, index) => $"'{FileMark}{word.Text}':{index + 1}"));
+
+    private static IEnumerable<Word> Split(string text)
     {
         var start = 0;
         var length = 0;
@@ -58,12 +68,14 @@ public static partial class SearchText
 
     /// <summary>
     /// Reads a query as in web search engines: all words must occur; <c>"a phrase"</c>, <c>or</c> and <c>-without</c> have their meaning.
-    /// The last word can be incomplete, as in a search box, unless it is in quotes or excluded.
+    /// The last word can be incomplete, as in a search box, unless it is in quotes or excluded. Other words also find their plural
+    /// or singular, with the same exceptions.
     /// </summary>
     public static SearchQuery ParseQuery(string typed)
     {
         List<Term> terms = [.. Terms().Matches(typed).Select(Term.Of).Where(term => term.Words.Count > 0)];
         StringBuilder query = new();
+        StringBuilder file = new();
         HashSet<string> wanted = [];
         string? beginning = null;
         var isAfterOr = true;
@@ -73,28 +85,36 @@ public static partial class SearchText
             if (term.IsOr && !isAfterOr && !isLast)
             {
                 query.Append(" | ");
+                file.Append(" | ");
                 isAfterOr = true;
                 continue;
             }
 
-            beginning = isLast && term is { IsPhrase: false, IsExcluded: false } ? term.Words[^1] : null;
+            beginning = isLast && term is { IsExact: false, HasExtension: false } ? term.Words[^1].Text : null;
             query.Append(isAfterOr ? "" : " & ").Append(term.ToQuery(beginning is not null));
+            file.Append(isAfterOr ? "" : " & ").Append(term.ToFileQuery(beginning is not null));
             isAfterOr = false;
             if (!term.IsExcluded)
             {
-                wanted.UnionWith(term.Words);
+                wanted.UnionWith(term.Words.SelectMany(term.FormsOf));
             }
         }
 
-        return new(query.ToString(), wanted, beginning);
+        // A file name must not bring back a video that an excluded word rules out.
+        return new(query.ToString(), wanted, beginning)
+        {
+            FileText = terms.Count == 0 || terms.Exists(term => term.IsExcluded) ? null : file.ToString(),
+        };
     }
 
     private static Word Cut(string text, int start, int length)
     {
-        var kept = Math.Min(length, MaxWordChars);
-        kept -= char.IsHighSurrogate(text[start + kept - 1]) ? 1 : 0;
-        return new(start, length, text.Substring(start, kept).ToLowerInvariant());
+        var word = text.Substring(start, length);
+        return new(start, length, Shorten(Letters.Fold(word)), Shorten(word).ToLowerInvariant());
     }
+
+    private static string Shorten(string word) =>
+        word.Length <= MaxWordChars ? word : word[..(char.IsHighSurrogate(word[MaxWordChars - 1]) ? MaxWordChars - 1 : MaxWordChars)];
 
     private static bool IsInWord(Rune rune) =>
         Rune.IsLetterOrDigit(rune)
@@ -116,22 +136,49 @@ public static partial class SearchText
     private static partial Regex Terms();
 
     /// <summary>A word or phrase of a query. A term like <c>wi-fi</c> consists of several words, which must follow each other.</summary>
-    private sealed record Term(IReadOnlyList<string> Words, bool IsPhrase, bool IsExcluded)
+    private sealed record Term(IReadOnlyList<Word> Words, bool IsPhrase, bool IsExcluded, bool HasExtension)
     {
-        public bool IsOr => this is { Words: ["or"], IsPhrase: false, IsExcluded: false };
+        public bool IsExact => IsPhrase || IsExcluded;
+
+        public bool IsOr => this is { Words: [{ Written: "or" }], IsPhrase: false, IsExcluded: false };
 
         public static Term Of(Match match)
         {
             var isPhrase = match.Groups["phrase"].Success;
             var text = (isPhrase ? match.Groups["phrase"] : match.Groups["word"]).Value;
-            return new([.. WordsOf(text).Select(word => word.Text)], isPhrase, match.Groups["not"].Length > 0);
+            Word[] words = [.. WordsOf(text)];
+            return new(words, isPhrase, match.Groups["not"].Length > 0, words.Length > 1 && MediaExtensions.Remove(text) != text);
         }
+
+        /// <summary>The written form finds videos that have not been indexed again since an upgrade.</summary>
+        public IEnumerable<string> FormsOf(Word word) =>
+            new[] { word.Text, word.Written }.Union(IsExact ? [] : Plurals.OtherFormsOf(word.Text));
+
+        public string ToFileQuery(bool isBeginning) =>
+            string.Join(" <-> ", Words.Select(word => $"'{FileMark}{word.Text}'")) + (isBeginning ? ":*" : "");
 
         /// <summary>Words have no quotes or backslashes, so they need no escaping.</summary>
         public string ToQuery(bool isBeginning)
         {
-            var words = $"'{string.Join("' <-> '", Words)}'{(isBeginning ? ":*" : "")}";
+            // A title that was derived from a file name lacks the extension.
+            var words = string.Join(
+                " <-> ",
+                Words
+                    .SkipLast(HasExtension && !IsExact ? 1 : 0)
+                    .Select((word, index) => AnyFormOf(word, isBeginning && index == Words.Count - 1))
+            );
             return IsExcluded ? $"!({words})" : words;
+        }
+
+        private string AnyFormOf(Word word, bool isBeginning)
+        {
+            string[] forms =
+            [
+                .. FormsOf(word)
+                    .Where(form => !isBeginning || form == word.Text || !form.StartsWith(word.Text, StringComparison.Ordinal))
+                    .Select(form => isBeginning && (form == word.Text || form == word.Written) ? $"'{form}':*" : $"'{form}'"),
+            ];
+            return forms is [var only] ? only : $"({string.Join(" | ", forms)})";
         }
     }
 }
@@ -141,8 +188,11 @@ public static partial class SearchText
 /// <param name="Beginning">The last of them, if longer words that begin with it are found too.</param>
 public sealed record SearchQuery(string Text, IReadOnlySet<string> Words, string? Beginning)
 {
+    /// <summary>A <c>tsquery</c> for file names, or <see langword="null"/> if they are not searched.</summary>
+    public string? FileText { get; init; }
+
     /// <summary>Returns the query that does not find longer words.</summary>
-    public SearchQuery WithWholeWords() => new(Text.Replace("':*", "'"), Words, null);
+    public SearchQuery WithWholeWords() => new(Text.Replace("':*", "'"), Words, null) { FileText = FileText?.Replace("':*", "'") };
 
     public bool Finds(string word) =>
         Words.Contains(word) || (Beginning is not null && word.StartsWith(Beginning, StringComparison.Ordinal));

@@ -33,17 +33,18 @@ public sealed class VideoIndex(LifecycleDatabase database)
             ct
         );
         string[] titles = [.. videos.Select(video => video.Fields.TitleOr(video.FileName))];
-        // Only the previous version, which can run beside this one, searches by the owner's mark.
+        // Only the previous version, which can run beside this one, searches by the owner's mark and for words with accents.
+        // A trigger takes rows without the mark =2 for that version's, and adds their videos to outdated_videos.
         await connection.ExecuteAsync(
             """
             with kept as materialized (
                 select v.id, v.owner_id, v.updated_at, t.title,
                     setweight(to_tsvector('simple', t.title_words), 'A') || setweight(to_tsvector('simple', t.tag_words), 'B')
-                        || to_tsvector('simple', t.description_words)
-                        || array_to_tsvector(array['@' || coalesce(v.owner_id::text, ''), '+' || v.visibility]
+                        || to_tsvector('simple', t.description_words) || to_tsvector('simple', t.accented_words) || t.file_words::tsvector
+                        || array_to_tsvector(array['=2', '@' || coalesce(v.owner_id::text, ''), '+' || v.visibility]
                             || array(select '#' || tag from unnest(v.tags) tag)) as words
-                from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::text[])
-                    t (id, title, title_words, tag_words, description_words)
+                from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[])
+                    t (id, title, title_words, tag_words, description_words, accented_words, file_words)
                 join videos v on v.id = t.id),
             ordered as (
                 insert into video_order (video_id, owner_id, title, updated_at) select id, owner_id, title, updated_at from kept
@@ -53,19 +54,53 @@ public sealed class VideoIndex(LifecycleDatabase database)
             """,
             [
                 videos.Select(video => video.Id).ToArray(),
-                titles.Select(title => title.ToLowerInvariant()).ToArray(),
+                titles.Select(TitleOrder.KeyOf).ToArray(),
                 titles.Select(SearchText.Normalize).ToArray(),
                 videos.Select(video => SearchText.Normalize(string.Join(' ', video.Fields.Tags))).ToArray(),
                 videos.Select(video => SearchText.Normalize(video.Fields.Description)).ToArray(),
+                videos.Zip(titles, (video, title) => AccentedWords([title, video.Fields.Description, .. video.Fields.Tags])).ToArray(),
+                videos.Select(video => SearchText.FileVector(video.FileName)).ToArray(),
             ],
             ct
         );
     }
 
-    /// <summary>Adds the videos from before these tables existed. Can be stopped at any time; one replica at a time does it.</summary>
+    /// <summary>Indexes videos that an older version has written. Can be stopped at any time; one replica at a time does it.</summary>
     public async Task FillAsync(CancellationToken ct)
     {
-        while (await FillBatchAsync(ct)) { }
+        const string HasWork = "select exists (select from unindexed_videos) or exists (select from outdated_videos)";
+        while (await database.Source.ScalarAsync<bool>(HasWork, [], ct) && (await FillBatchAsync(ct) || await RenewBatchAsync(ct))) { }
+    }
+
+    private static string AccentedWords(string[] texts) =>
+        string.Join(
+            ' ',
+            texts.SelectMany(SearchText.WordsOf).Where(word => word.Written != word.Text).Select(word => word.Written).Distinct()
+        );
+
+    private async Task<bool> RenewBatchAsync(CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        var videos = await transaction.Connection.ListAsync(
+            $"""
+            with locked as materialized (
+                select id, state from videos where id = any(array(select video_id from outdated_videos limit {Batch}))
+                for no key update skip locked),
+            taken as (delete from outdated_videos where video_id = any(array(select id from locked)))
+            select id, state = any($1) from locked
+            """,
+            [VideoLifecycle.VisibleNames],
+            row => (Id: row.GetGuid(0), IsVisible: row.GetBoolean(1)),
+            ct
+        );
+        if (videos.Count == 0)
+        {
+            return false;
+        }
+
+        await KeepAsync(transaction.Connection, [.. videos.Where(video => video.IsVisible).Select(video => video.Id)], ct);
+        await transaction.CommitAsync(ct);
+        return true;
     }
 
     private async Task<bool> FillBatchAsync(CancellationToken ct)

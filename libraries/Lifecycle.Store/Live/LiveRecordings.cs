@@ -33,7 +33,7 @@ public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOpt
 
     /// <summary>
     /// Makes the stored source an UPLOADED video with an ingest job, as after any upload, and closes the session, in one transaction. The
-    /// stream's owner owns the video, which is private if the stream was. The daily quota is not checked: a broadcast that was allowed to
+    /// stream's owner owns the video, which has the stream's visibility. The daily quota is not checked: a broadcast that was allowed to
     /// start is kept.
     /// </summary>
     /// <returns><see langword="false"/> if another worker holds the recording.</returns>
@@ -53,9 +53,10 @@ public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOpt
         await connection.ExecuteAsync(
             """
             with begun as (
-                insert into videos (id, state, file_name, source_bytes, trace_parent, owner_id, client, visibility)
-                select video_id, $2, left(title, $3), $4, trace_parent, owner_id, client,
-                    case when metadata ->> 'visibility' = 'private' then 'private' when owner_id is null then $7 else $6 end
+                insert into videos (id, state, file_name, title, source_bytes, trace_parent, owner_id, client, visibility)
+                select video_id, $2, left(title, $3), title, $4, trace_parent, owner_id, client,
+                    case when metadata ->> 'visibility' in ('private', 'unlisted', 'public') then metadata ->> 'visibility'
+                        when owner_id is null then $7 else $6 end
                 from streams where id = $1 returning id, sequence)
             insert into video_history (video_id, sequence, trigger, state) select id, sequence, $5, $2 from begun
             """,

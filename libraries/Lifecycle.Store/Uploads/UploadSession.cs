@@ -16,7 +16,7 @@ public enum UploadKind
     Final,
 }
 
-/// <param name="Metadata">tus: the Upload-Metadata header as received.</param>
+/// <param name="Metadata">tus: the Upload-Metadata header as received. Parts: a hash of the fields, if any were sent.</param>
 /// <param name="Concat">tus: the Upload-Concat header as received.</param>
 /// <param name="IdempotencyKey">Unique among the owner's sessions.</param>
 public sealed record NewSession(

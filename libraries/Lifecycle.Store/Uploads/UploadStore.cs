@@ -43,6 +43,17 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
     public Task<bool> IsTakenAsync(Guid videoId, CancellationToken ct) =>
         database.Source.ScalarAsync<bool>("select exists (select from videos where id = $1)", [videoId], ct);
 
+    /// <summary>Begins an upload whose fields are not known yet.</summary>
+    public Task<long> BeginAsync(
+        Guid videoId,
+        Guid? ownerId,
+        string? client,
+        string? fileName,
+        bool isPartial,
+        UploadTokenUse? use,
+        CancellationToken ct
+    ) => BeginAsync(videoId, ownerId, client, fileName, isPartial, use, UploadFields.None, ct);
+
     /// <param name="ownerId">Null if the upload has no account.</param>
     /// <param name="client">Identifies a sender without an account, for quotas and fair scheduling. Null if unknown.</param>
     /// <param name="isPartial">A partial tus upload does not count as a video.</param>
@@ -59,6 +70,7 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
         string? fileName,
         bool isPartial,
         UploadTokenUse? use,
+        UploadFields fields,
         CancellationToken ct
     )
     {
@@ -97,6 +109,7 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
             ],
             ct
         );
+        await fields.StoreAsync(transaction.Connection, videoId, ct);
         if (use is not null)
         {
             await UploadTokens.UseAsync(transaction, use, earlier, videoId, ct);
@@ -126,7 +139,29 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
     /// Moves the video to COMPLETING after all bytes were stored. From here on, recovery completes the upload if this process fails.
     /// </summary>
     public Task<TransitionOutcome> BytesSentAsync(Guid videoId, long token, long bytes, SourceHashes hashes, CancellationToken ct) =>
-        BytesSentAsync(videoId, token, bytes, hashes, _ => Task.FromResult(true), ct);
+        BytesSentAsync(videoId, token, bytes, hashes, UploadFields.None, ct);
+
+    /// <param name="fields">Those of a form, where they can follow the file.</param>
+    public Task<TransitionOutcome> BytesSentAsync(
+        Guid videoId,
+        long token,
+        long bytes,
+        SourceHashes hashes,
+        UploadFields fields,
+        CancellationToken ct
+    ) =>
+        BytesSentAsync(
+            videoId,
+            token,
+            bytes,
+            hashes,
+            async transaction =>
+            {
+                await fields.StoreAsync(transaction.Connection, videoId, ct);
+                return true;
+            },
+            ct
+        );
 
     /// <param name="with">Further writes of the transaction. False rolls it back.</param>
     internal async Task<TransitionOutcome> BytesSentAsync(

@@ -1,19 +1,18 @@
+using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Transitions;
 
 namespace Lifecycle.Store.Uploads;
 
 /// <summary>Lets a client without an account upload one video for the token's owner.</summary>
 /// <param name="MaxBytes">The largest accepted file.</param>
-/// <param name="Title">The video's title, or null to derive it from the file name.</param>
-/// <param name="Visibility">The video's visibility, or null for the default.</param>
+/// <param name="Fields">What the token fixes for its video.</param>
 /// <param name="ExpiresAt">No upload can begin after this. One that has begun can be finished.</param>
 /// <param name="VideoId">The token's latest upload. It has no row if it failed.</param>
 public sealed record UploadToken(
     Guid Id,
     Guid OwnerId,
     long MaxBytes,
-    string? Title,
-    string? Visibility,
+    UploadFields Fields,
     DateTimeOffset CreatedAt,
     DateTimeOffset ExpiresAt,
     Guid? VideoId
@@ -41,7 +40,8 @@ public sealed class UploadTokenException(bool isBusy)
 /// </summary>
 public sealed class UploadTokens(LifecycleDatabase database)
 {
-    private const string Columns = "t.id, t.owner_id, t.max_bytes, t.title, t.visibility, t.created_at, t.expires_at, t.video_id";
+    private const string Columns =
+        "t.id, t.owner_id, t.max_bytes, t.title, t.visibility, t.created_at, t.expires_at, t.video_id, t.description, t.tags";
 
     /// <param name="most">Unexpired tokens that an account can have.</param>
     /// <returns>The token, or <see langword="null"/> if the account has <paramref name="most"/> tokens.</returns>
@@ -49,8 +49,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
         Guid ownerId,
         byte[] hash,
         long maxBytes,
-        string? title,
-        string? visibility,
+        UploadFields fields,
         TimeSpan life,
         int most,
         CancellationToken ct
@@ -60,13 +59,24 @@ public sealed class UploadTokens(LifecycleDatabase database)
         await transaction.LockAccountAsync(ownerId, ct);
         var token = await transaction.Connection.FirstAsync(
             $"""
-            insert into upload_tokens as t (id, owner_id, hash, max_bytes, title, visibility, expires_at, kept_until)
-            select $1, u.id, $3, $4, $5, $6, now() + $7, now() + $7 from users u
+            insert into upload_tokens as t (id, owner_id, hash, max_bytes, title, visibility, expires_at, kept_until, description, tags)
+            select $1, u.id, $3, $4, $5, $6, now() + $7, now() + $7, $9, $10 from users u
             where u.id = $2 and u.closed_at is null
             and (select count(*) from (select from upload_tokens o where o.owner_id = u.id and o.expires_at > now() limit $8) open) < $8
             returning {Columns}
             """,
-            [Guid.CreateVersion7(), ownerId, hash, maxBytes, title, visibility, life, (long)most],
+            [
+                Guid.CreateVersion7(),
+                ownerId,
+                hash,
+                maxBytes,
+                fields.Title,
+                fields.Visibility,
+                life,
+                (long)most,
+                fields.Description,
+                fields.Tags?.ToArray(),
+            ],
             Map,
             ct
         );
@@ -161,7 +171,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
             ? held.VideoId
             : throw new UploadTokenException(isBusy: false);
 
-    /// <summary>Makes a new upload the token's only one, and gives it the title and visibility that came with the token.</summary>
+    /// <summary>Makes a new upload the token's only one.</summary>
     /// <param name="earlier">The result of <see cref="LockAsync"/>.</param>
     /// <exception cref="UploadTokenException">The earlier upload is in progress or has become a video.</exception>
     internal static async Task UseAsync(
@@ -183,13 +193,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
         }
 
         await transaction.Connection.ExecuteAsync(
-            """
-            with used as (
-                update upload_tokens set video_id = $2, kept_until = greatest(kept_until, now() + $3) where id = $1
-                returning title, visibility)
-            update videos v set title = coalesce(used.title, v.title), visibility = coalesce(used.visibility, v.visibility)
-            from used where v.id = $2
-            """,
+            "update upload_tokens set video_id = $2, kept_until = greatest(kept_until, now() + $3) where id = $1",
             [use.TokenId, videoId, use.KeptFor],
             ct
         );
@@ -225,8 +229,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
             row.GetGuid(0),
             row.GetGuid(1),
             row.GetInt64(2),
-            row.GetNullable<string>(3),
-            row.GetNullable<string>(4),
+            new(row.GetNullable<string>(3), row.GetNullable<string>(8), row.GetNullable<string[]>(9), row.GetNullable<string>(4)),
             row.GetFieldValue<DateTimeOffset>(5),
             row.GetFieldValue<DateTimeOffset>(6),
             row.GetNullable<Guid?>(7)

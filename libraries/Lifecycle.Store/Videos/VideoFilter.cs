@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Lifecycle.Store.Descriptions;
 
 namespace Lifecycle.Store.Videos;
@@ -32,6 +33,16 @@ public sealed record VideoFilter(Guid? OwnerId, string[] States, VideoOrder Orde
 
     public DateTimeOffset? CreatedBefore { get; init; }
 
+    /// <summary>Narrows the filter to what everyone can find. File names are not public.</summary>
+    public VideoFilter ForEveryone() =>
+        this with
+        {
+            OwnerId = null,
+            States = Visibility is null or OwnerFields.Public ? [.. States.Intersect([VideoLifecycle.Table.NameOf(VideoState.Ready)])] : [],
+            Visibility = OwnerFields.Public,
+            Search = Search is null ? null : Search with { FileText = null },
+        };
+
     /// <summary>Whether <c>video_words</c> decides which videos match.</summary>
     internal bool UsesWords => Search is not null || Visibility is not null || Tags.Count > 0;
 }
@@ -51,6 +62,19 @@ public sealed record VideoPosition(Guid Id, string? Key)
                 DateTime updated => updated.ToString("O"),
                 float rank => rank.ToString(Exact),
                 _ => null,
+            }
+        );
+
+    /// <summary>Orders positions as Postgres does.</summary>
+    internal static Comparer<VideoPosition> ComparerFor(VideoOrder order) =>
+        Comparer<VideoPosition>.Create(
+            (one, other) =>
+            {
+                var byKey =
+                    order == VideoOrder.Title
+                        ? Encoding.UTF8.GetBytes(one.Key!).AsSpan().SequenceCompareTo(Encoding.UTF8.GetBytes(other.Key!))
+                        : Comparer<object>.Default.Compare(one.KeyFor(order), other.KeyFor(order));
+                return (byKey != 0 ? byKey : one.Id.CompareTo(other.Id)) * (order is VideoOrder.Oldest or VideoOrder.Title ? 1 : -1);
             }
         );
 

@@ -1,3 +1,5 @@
+using Lifecycle.Store.Descriptions;
+
 namespace Lifecycle.Store.Videos;
 
 /// <summary>Where a search looks for its words.</summary>
@@ -55,8 +57,9 @@ internal sealed class VideoListSql
         if (filter.Search is { } search)
         {
             _search = $"to_tsquery('simple', {Value(search.Text)})";
+            var typed = search.FileText is null ? _search : $"({_search} || {Value(search.FileText)}::tsquery)";
             // Without a word that Postgres knows, nothing would be left of the query but the marks, and these match every video.
-            _query = $"case when numnode({_search}) > 0 then {(_query.Length > 0 ? $"{_query} && " : "")}{_search} end";
+            _query = $"case when numnode({_search}) > 0 then {(_query.Length > 0 ? $"{_query} && " : "")}{typed} end";
         }
     }
 
@@ -112,7 +115,11 @@ internal sealed class VideoListSql
         return $"""
             with page as materialized (
                 select chosen.*, row_number() over () as place from (
-                    select v.id, {key} as key, {matches} as matches from {source} where {Conditions()} and {After(after, "s", "v.id")}
+                    select v.id, {key} as key, {matches} as matches from {source} where {Conditions()} and {After(
+                after,
+                "s",
+                Column is null ? "v.id" : "s.video_id"
+            )}
                     order by {Order("s", "v.id")} limit {most}) chosen)
             select {VideoStore.Columns}, page.key, page.matches {VideoStore.Tables} join page on page.id = v.id order by page.place
             """;
@@ -153,7 +160,8 @@ internal sealed class VideoListSql
     private string Indexed() =>
         Column is null or "rank"
             ? Matching(Words)
-            : $"select i.*, o.{Column} from ({Matching(Words)}) i join video_order o on o.video_id = i.video_id";
+            : $"select i.*, o.{Column} from ({Matching(Words)}) i, "
+                + $"lateral (select {Column} from video_order where video_id = i.video_id offset 0) o";
 
     /// <summary>Chooses the page among the matches before any video is read. With a limit, Postgres need not sort all of them.</summary>
     private string Sorted(VideoPosition? after, int most) =>
@@ -190,7 +198,14 @@ internal sealed class VideoListSql
     private string After(VideoPosition? after, string table, string id) =>
         after is null ? "true"
         : Column is null ? $"{id} {(IsAscending ? '>' : '<')} {Value(after.Id)}"
-        : $"({table}.{Column}, {id}) {(IsAscending ? '>' : '<')} ({Value(after.KeyFor(_filter.Order))}, {Value(after.Id)})";
+        : $"({table}.{Column}, {id}) {(IsAscending ? '>' : '<')} ({KeyOf(after)}, {Value(after.Id)})";
+
+    /// <summary>A title from an older release's list becomes a key, unless its video has not been indexed again yet.</summary>
+    private string KeyOf(VideoPosition after) =>
+        _filter.Order == VideoOrder.Title && after.Key is { } title && !TitleOrder.IsKey(title)
+            ? $"coalesce((select k.title from video_order k where k.video_id = {Value(after.Id)} and k.title = {Value(title)}), "
+                + $"{Value(TitleOrder.KeyOf(title))})"
+            : Value(after.KeyFor(_filter.Order));
 
     private string Order(string table, string id)
     {

@@ -52,6 +52,36 @@ public sealed class VideoLists(LifecycleDatabase database)
         Task<(FoundVideos Page, long Matches)> PageAsync(WordLookup lookup) => ReadAsync(filter, after, most, lookup, ct);
     }
 
+    /// <summary>Merges an account's list with that of public videos, so that each is read with its own indexes.</summary>
+    public async Task<FoundVideos> ListWithPublicAsync(VideoFilter own, VideoPosition? after, int most, CancellationToken ct)
+    {
+        var everyone = own.ForEveryone();
+        var owned = await ListAsync(own, after, most, ct);
+        if (everyone.States.Length == 0)
+        {
+            return owned;
+        }
+
+        var shared = await ListAsync(everyone, after, most, ct);
+        ListedVideo[] page =
+        [
+            .. owned
+                .Videos.UnionBy(shared.Videos, row => row.Video.Id)
+                .OrderBy(row => row.Position, VideoPosition.ComparerFor(own.Order))
+                .Take(most),
+        ];
+        if (after is null && page.Length < most && own.Order != VideoOrder.Relevance)
+        {
+            return new(page, page.Length);
+        }
+
+        var others =
+            after is null && shared.Videos.Count == 0
+                ? 0
+                : await CountAsync(everyone, ct) - await CountAsync(everyone with { OwnerId = own.OwnerId }, ct);
+        return new(page, (owned.Total ?? await CountAsync(own, ct)) + Math.Max(0, others));
+    }
+
     /// <returns>The number of videos; above 1,000 an estimate.</returns>
     public async Task<long> CountAsync(VideoFilter filter, CancellationToken ct)
     {

@@ -1,6 +1,8 @@
+using VideoPlatform.Management.Requests;
+
 namespace VideoPlatform.Management.Accounts;
 
-public sealed record AccountRequest(string? Email, string? Password);
+public sealed record AccountRequest([property: Field(FieldSyntax.Trimmed)] string? Email, string? Password);
 
 public sealed record RegisteredBody(Guid Id, string Email, string ApiKey);
 
@@ -10,7 +12,7 @@ public sealed record LoginBody(string Token, Guid UserId, string Email, string A
 
 public sealed record PasswordRequest(string? OldPassword, string? NewPassword);
 
-public sealed record EmailRequest(string? Email, string? Password);
+public sealed record EmailRequest([property: Field(FieldSyntax.Trimmed)] string? Email, string? Password);
 
 public sealed record CloseRequest(string? Password);
 

@@ -1,7 +1,9 @@
 using Lifecycle.Store.Accounts;
+using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Accounts;
 
+[StrictBody]
 public sealed record ApiKeyRequest(string? Name);
 
 /// <param name="Key">The whole key. Only the response that creates the key contains it.</param>

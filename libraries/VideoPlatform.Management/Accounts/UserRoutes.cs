@@ -1,5 +1,6 @@
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Limiting;
+using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Accounts;
 
@@ -39,7 +40,12 @@ public sealed record UsersBody(IReadOnlyList<UserBody> Users, string? Next);
 
 /// <summary>Absent fields stay unchanged.</summary>
 /// <param name="DailyQuota">Videos per day, or null for the default quota. Unlike in the other fields, null differs from absent.</param>
-public sealed record UserChangeRequest(string? Role, string? Tier, JsonElement DailyQuota);
+[StrictBody]
+public sealed record UserChangeRequest(
+    [property: Field(FieldSyntax.Keyword)] string? Role,
+    [property: Field(FieldSyntax.Trimmed)] string? Tier,
+    JsonElement DailyQuota
+);
 
 /// <summary>Routes of <c>/api/v1/users</c>, for admins.</summary>
 internal static class UserRoutes
@@ -112,7 +118,8 @@ internal static class UserRoutes
             return Problems.InvalidField.ToResult("role must be user or admin.");
         }
 
-        if (request.Tier is { } tier && !limits.Tiers.Contains(tier))
+        var tier = limits.Tiers.FirstOrDefault(known => known.Equals(request.Tier, StringComparison.OrdinalIgnoreCase));
+        if (request.Tier is not null && tier is null)
         {
             return Problems.InvalidField.ToResult($"tier must be one of {string.Join(", ", limits.Tiers.Order(StringComparer.Ordinal))}.");
         }
@@ -134,7 +141,7 @@ internal static class UserRoutes
             request.Role is null ? null
             : request.Role == "admin" ? Role.Admin
             : Role.User;
-        UserChange change = new(role, request.Tier, request.DailyQuota.ValueKind != JsonValueKind.Undefined, quota);
+        UserChange change = new(role, tier, request.DailyQuota.ValueKind != JsonValueKind.Undefined, quota);
         return await users.ChangeAsync(caller.UserId, id, change, ct) switch
         {
             UserChangeOutcome.Changed => await ShowAsync(id, users, quotas, ct),

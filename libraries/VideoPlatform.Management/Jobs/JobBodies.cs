@@ -2,6 +2,7 @@ using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Tasks;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Tasks;
+using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Jobs;
 
@@ -9,17 +10,17 @@ namespace VideoPlatform.Management.Jobs;
 /// <param name="Resolution">2160p to 240p, never above the source. Default: the source's.</param>
 /// <param name="OutputFormat">mp4 (default), webm, mkv or hls.</param>
 /// <param name="Codec">ffmpeg's name of the video encoder. Default: the format's first that is available.</param>
-/// <param name="Bitrate">Average video bit rate in bit/s. Default: constant quality.</param>
+/// <param name="Bitrate">Average video bit rate in bit/s, or a string such as 800k or 2M. Default: constant quality.</param>
 /// <param name="Preset">ultrafast to veryslow.</param>
 /// <param name="Priority">0 to 10; 10 runs first. Default: 5.</param>
 /// <param name="DependsOn">Jobs that must complete first.</param>
 /// <param name="DependsOnCamelCase">Alternative spelling of depends_on, used only if that is absent.</param>
 public sealed record TranscodeRequest(
-    string? Resolution,
-    string? OutputFormat,
-    string? Codec,
-    long? Bitrate,
-    string? Preset,
+    [property: Field(FieldSyntax.Keyword)] string? Resolution,
+    [property: Field(FieldSyntax.Keyword)] string? OutputFormat,
+    [property: Field(FieldSyntax.Keyword)] string? Codec,
+    [property: Field(FieldSyntax.BitRate)] long? Bitrate,
+    [property: Field(FieldSyntax.Keyword)] string? Preset,
     int? Priority,
     IReadOnlyList<string?>? DependsOn,
     [property: JsonPropertyName("dependsOn")] IReadOnlyList<string?>? DependsOnCamelCase

@@ -52,7 +52,7 @@ internal static class TranscodeValidation
             return Problems.InvalidField.ToResult("priority must be between 0 and 10; 10 runs first.");
         }
 
-        if (!TryIds(request?.DependsOn ?? request?.DependsOnCamelCase ?? [], out var dependsOn))
+        if (!TryIds(request?.DependsOn ?? [], out var dependsOn))
         {
             return Problems.InvalidField.ToResult($"depends_on must be a list of at most {MaxDependencies} job ids.");
         }

@@ -1,4 +1,5 @@
 using Lifecycle.Store.Playback;
+using VideoPlatform.Management.Requests;
 using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Playback;
@@ -12,11 +13,12 @@ namespace VideoPlatform.Management.Playback;
 /// are no page.
 /// </param>
 /// <param name="Download">Whether the files that transcode jobs made of the video may be downloaded. Default: false.</param>
+[StrictBody]
 public sealed record PlaybackTokenRequest(
     int? ExpiresIn,
     int? MaxHeight,
-    IReadOnlyList<string?>? Addresses,
-    IReadOnlyList<string?>? Referrers,
+    [property: Field(FieldSyntax.CommaList, "cidr")] IReadOnlyList<string?>? Addresses,
+    [property: Field(FieldSyntax.CommaList, "referrer", "referer", "referers")] IReadOnlyList<string?>? Referrers,
     bool? Download
 );
 
@@ -62,6 +64,7 @@ internal static class PlaybackRoutes
             .RequireAuthorization()
             .Describe("createPlaybackToken", "Create a token for a private video")
             .Note("The token is valid until it expires or its key is revoked: see the key `playback-tokens` in the list of keys.")
+            .Note("The names of the claims, `cidr` and `referrer`, mean `addresses` and `referrers`. Unknown fields are refused.")
             .Takes<PlaybackTokenRequest>(
                 """
                 {"expires_in":3600,"max_height":720,"addresses":["203.0.113.0/24"],"referrers":["example.com"],"download":false}

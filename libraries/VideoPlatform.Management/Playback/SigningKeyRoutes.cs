@@ -1,9 +1,11 @@
 using System.Security.Cryptography;
 using Lifecycle.Store.Playback;
+using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Playback;
 
 /// <param name="PublicKey">A P-256 key in PEM (SubjectPublicKeyInfo). Without it, the platform makes a pair.</param>
+[StrictBody]
 public sealed record SigningKeyRequest(string? Name, string? PublicKey);
 
 /// <param name="Id">The value of <c>kid</c> in the header of tokens that the key signs.</param>

@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.AspNetCore.Http.Features;
+using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Videos;
 
@@ -7,7 +8,7 @@ namespace VideoPlatform.Management.Videos;
 /// <param name="Ids">1 to 100 videos.</param>
 /// <param name="Set">A merge patch, as for PATCH of a single video.</param>
 /// <param name="Action">delete or restore.</param>
-public sealed record BatchRequest(IReadOnlyList<string?>? Ids, JsonElement? Set, string? Action);
+public sealed record BatchRequest(IReadOnlyList<string?>? Ids, JsonElement? Set, [property: Field(FieldSyntax.Keyword)] string? Action);
 
 /// <param name="Status">The HTTP status that a request for this video alone would have got.</param>
 /// <param name="Detail">Why the video was not changed; null if it was.</param>
@@ -107,7 +108,7 @@ internal static class BatchRoutes
         (single.Request.Body, single.Request.ContentLength) = (new MemoryStream(body), body.Length);
         single.Request.ContentType = body.Length > 0 ? "application/json" : null;
         single.Response.Body = answer;
-        await route.RequestDelegate!(single);
+        await RequestFields.ApplyAsync(single, route.RequestDelegate!);
         await single.Response.CompleteAsync();
         return new(id, single.Response.StatusCode, single.Response.StatusCode < Status400BadRequest ? null : DetailOf(answer));
     }

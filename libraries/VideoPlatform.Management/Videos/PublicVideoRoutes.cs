@@ -46,6 +46,24 @@ public sealed record PublicVideoBody(
             video.Storyboard,
             video.Playable
         );
+
+    /// <summary>Returns another account's video for a list of the caller's. It is made of public fields alone.</summary>
+    internal VideoBody ToListed() =>
+        new(Id, null, null, Duration, Width, Height, null, null, Status, null, null, CreatedAt, ReadyAt ?? CreatedAt, null)
+        {
+            Title = Title,
+            Description = Description,
+            Tags = Tags,
+            Language = Language,
+            Metadata = [],
+            Visibility = OwnerFields.Public,
+            ReadyAt = ReadyAt,
+            Playback = Playback,
+            Poster = Poster,
+            Storyboard = Storyboard,
+            Downloads = [],
+            Owned = false,
+        };
 }
 
 /// <param name="Next">The value of `after` for the next page; absent on the last page.</param>
@@ -97,7 +115,7 @@ internal static class PublicVideoRoutes
             return invalid;
         }
 
-        var (shown, next) = page.Cut((await videos.ListAsync(filter, page.After, page.Asked, ct)).Videos);
+        var (shown, next) = page.Cut((await videos.ListAsync(filter.ForEveryone(), page.After, page.Asked, ct)).Videos);
         return PlainJson.Answer(
             new PublicVideosBody([.. shown.Select(video => PublicVideoBody.Of(VideoBody.Of(video, request)))], next),
             VideoJson.Default.PublicVideosBody

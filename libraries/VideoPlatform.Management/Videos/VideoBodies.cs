@@ -71,6 +71,9 @@ public sealed record VideoBody(
     /// </summary>
     public string? Highlight { get; init; }
 
+    /// <summary>False in a list for the public video of another account, which has only public fields. Otherwise absent.</summary>
+    public bool? Owned { get; init; }
+
     /// <summary>Only of a deleted video.</summary>
     public DateTimeOffset? DeletedAt { get; init; }
 

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Lifecycle.Store.Descriptions;
+using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Videos;
 
@@ -12,21 +13,22 @@ namespace VideoPlatform.Management.Videos;
 /// <param name="Language">A BCP 47 tag, such as pt-BR.</param>
 /// <param name="Metadata">A JSON object of at most 16 KiB. It is merged with the existing one.</param>
 /// <param name="Visibility">public, unlisted or private.</param>
+[StrictBody]
 public sealed record VideoChangeRequest(
     string? Title,
     string? Description,
     IReadOnlyList<string>? Tags,
-    string? Language,
+    [property: Field(FieldSyntax.Trimmed)] string? Language,
     JsonObject? Metadata,
-    string? Visibility
+    [property: Field(FieldSyntax.Keyword)] string? Visibility
 );
 
 /// <summary>Applies a JSON Merge Patch (RFC 7396) to a video.</summary>
 public static partial class VideoPatch
 {
-    public const int MaxTitleChars = 255;
+    private const int MaxTitleChars = 255;
     private const int MaxDescriptionChars = 10_000;
-    private const int MaxTags = 30;
+    public const int MaxTags = 30;
     private const int MaxTagChars = 50;
     private const int MaxMetadataBytes = 16 * 1024;
 
@@ -35,8 +37,14 @@ public static partial class VideoPatch
 
     public const string VisibilityRule = "visibility must be public, unlisted or private.";
 
+    public static string TitleRule { get; } = $"title must have 1 to {MaxTitleChars} characters, without control characters.";
+
+    public static string DescriptionRule { get; } =
+        $"description must have up to {MaxDescriptionChars} characters. Line breaks and tabs are the only control characters.";
+
     public static string TagRule { get; } = $"There can be up to {MaxTags} tags of 1 to {MaxTagChars} characters.";
 
+    /// <summary>The widest first.</summary>
     public static IReadOnlyList<string> Visibilities { get; } = ["public", "unlisted", "private"];
 
     /// <returns>The problem with the patch, or <see langword="null"/> if it was applied.</returns>
@@ -46,15 +54,6 @@ public static partial class VideoPatch
         if (patch.ValueKind != JsonValueKind.Object)
         {
             return Problems.InvalidField.ToResult("Send a JSON object with the fields to change.");
-        }
-
-        try
-        {
-            JsonStrings.RequireReadable(patch);
-        }
-        catch (InvalidOperationException)
-        {
-            return Problems.MalformedBody.ToResult("A string contains half of a surrogate pair.");
         }
 
         foreach (var member in patch.EnumerateObject())
@@ -70,6 +69,10 @@ public static partial class VideoPatch
 
         return null;
     }
+
+    public static bool IsTitle(string? text) => text?.Length <= MaxTitleChars && !string.IsNullOrWhiteSpace(text) && text.IsText();
+
+    public static bool IsDescription(string? text) => text?.Length <= MaxDescriptionChars && LineControls().Replace(text, "").IsText();
 
     /// <returns>The tags in lower case, each once, or <see langword="null"/> if one is invalid.</returns>
     public static IReadOnlyList<string>? ReadTags(IEnumerable<string?> tags)
@@ -87,22 +90,11 @@ public static partial class VideoPatch
         switch (name)
         {
             case "title":
-                rule = $"title must have 1 to {MaxTitleChars} characters, without control characters.";
-                return isNull || (text?.Length <= MaxTitleChars && !string.IsNullOrWhiteSpace(text) && text.IsText())
-                    ? fields with
-                    {
-                        Title = text,
-                    }
-                    : null;
+                rule = TitleRule;
+                return isNull || IsTitle(text) ? fields with { Title = text } : null;
             case "description":
-                rule =
-                    $"description must have up to {MaxDescriptionChars} characters. Line breaks and tabs are the only control characters.";
-                return isNull || (text?.Length <= MaxDescriptionChars && LineControls().Replace(text, "").IsText())
-                    ? fields with
-                    {
-                        Description = text ?? "",
-                    }
-                    : null;
+                rule = DescriptionRule;
+                return isNull || IsDescription(text) ? fields with { Description = text ?? "" } : null;
             case "tags":
                 rule = TagRule;
                 IEnumerable<JsonElement>? items =

@@ -3,6 +3,7 @@ using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Edge;
 using Microsoft.AspNetCore.Mvc;
+using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Videos;
 
@@ -12,7 +13,8 @@ internal static class VideoRoutes
     internal static readonly ParameterDoc Search = new(
         "q",
         "query",
-        "Words in title, description and tags. `\"a phrase\"`, `or` and `-without` work as in web search engines. "
+        "Words in title, description, tags and your own file names, regardless of case, accents and plural. "
+            + "`\"a phrase\"`, `or` and `-without` work as in web search engines. "
             + "The last word can be incomplete, unless it is in quotes."
     );
 
@@ -22,6 +24,9 @@ internal static class VideoRoutes
         "Only videos with this tag. Can be repeated: then they have all of the tags.",
         typeof(string[])
     );
+
+    private const string Own = "own",
+        OwnAndPublic = "own_and_public";
 
     private static readonly TimeSpan _fillEvery = TimeSpan.FromSeconds(5);
 
@@ -40,6 +45,12 @@ internal static class VideoRoutes
             .Describe("listVideos", "List the account's videos; an admin gets all videos")
             .Note("The addresses of the account's private videos contain a playback token, which is valid for four hours.")
             .Reads(Search)
+            .Query(
+                "scope",
+                "Default: `own`, and all videos for an admin. A user's search with a login token defaults to `own_and_public`, "
+                    + "unless it has `status`, `visibility` or `sort=-updated_at`.",
+                [Own, OwnAndPublic]
+            )
             .Query(
                 "status",
                 "Only videos with this status. `deleted` lists those that can be restored, and ignores other filters and `sort`.",
@@ -114,6 +125,7 @@ internal static class VideoRoutes
         VideoStore store,
         ListTokens tokens,
         string? q,
+        string? scope,
         string? status,
         string? visibility,
         string[]? tag,
@@ -127,6 +139,11 @@ internal static class VideoRoutes
     {
         if (status == DeletionRoutes.Deleted)
         {
+            foreach (var name in request.Query.Keys.Except(["status", "after", "limit"]))
+            {
+                request.HttpContext.Response.ReportIgnored(name);
+            }
+
             return await DeletionRoutes.ListAsync(request, caller, store, after, limit, ct);
         }
 
@@ -146,13 +163,28 @@ internal static class VideoRoutes
             return Problems.InvalidField.ToResult("status must be pending, processing, ready, failed or deleted.");
         }
 
-        VideoFilter filter = new(caller.IsAdmin ? null : caller.UserId, states, page.Order);
+        if (scope is not (null or "" or Own or OwnAndPublic) || (scope == OwnAndPublic && page.Order == VideoOrder.Updated))
+        {
+            return Problems.InvalidField.ToResult("scope must be own or own_and_public. Only own videos can be sorted by -updated_at.");
+        }
+
+        VideoFilter filter = new(caller.IsAdmin && string.IsNullOrEmpty(scope) ? null : caller.UserId, states, page.Order);
         if (VideoSearch.Read(filter, q, visibility, tag, createdAfter, createdBefore, out filter) is { } invalid)
         {
             return invalid;
         }
 
-        var found = await videos.ListAsync(filter, page.After, page.Asked, ct);
+        // A program with an API key, or with a filter that only owners have, expects videos that it can manage.
+        var hasPublic = string.IsNullOrEmpty(scope)
+            ? caller is { IsAdmin: false, LoginId: not null }
+                && string.IsNullOrEmpty(status)
+                && filter is { Search: not null, Visibility: null, Order: not VideoOrder.Updated }
+            : scope == OwnAndPublic;
+        var found = await (
+            hasPublic
+                ? videos.ListWithPublicAsync(filter, page.After, page.Asked, ct)
+                : videos.ListAsync(filter, page.After, page.Asked, ct)
+        );
         var (shown, next) = page.Cut(found.Videos);
         var queries = await tokens.SignAsync(caller, shown, ct);
         request.HttpContext.Response.Headers.CacheControl = "no-store"; // because of the tokens
@@ -160,7 +192,11 @@ internal static class VideoRoutes
             new VideosBody(
                 [
                     .. shown.Select(video =>
-                        VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, "")) with
+                        (
+                            hasPublic && video.OwnerId != caller.UserId
+                                ? PublicVideoBody.Of(VideoBody.Of(video, request)).ToListed()
+                                : VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, ""))
+                        ) with
                         {
                             Highlight = filter.Search is { } search ? Highlighting.Of(video, search) : null,
                         }

@@ -1,10 +1,11 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Lifecycle.Store.Descriptions;
 
 namespace VideoPlatform.Management.Videos;
 
 /// <summary>Reads which videos a list shall contain.</summary>
-internal static class VideoSearch
+internal static partial class VideoSearch
 {
     private const int MaxQueryChars = 200;
 
@@ -37,9 +38,11 @@ internal static class VideoSearch
             return Problems.InvalidField.ToResult(VideoPatch.TagRule);
         }
 
-        if (!TryTime(createdAfter, out var after) || !TryTime(createdBefore, out var before))
+        var isAfterValid = TryTime(createdAfter, out var after);
+        if (!TryTime(createdBefore, out var before) || !isAfterValid)
         {
-            return Problems.InvalidField.ToResult("created_after and created_before must be times like 2025-01-17T09:55:00Z.");
+            var name = isAfterValid ? "created_before" : "created_after";
+            return Problems.InvalidField.ToResult($"{name} must be in ISO 8601, such as 2025-01-17 or 2025-01-17T09:55:00Z.");
         }
 
         if (string.IsNullOrWhiteSpace(q) && all.Order == VideoOrder.Relevance)
@@ -68,8 +71,24 @@ internal static class VideoSearch
             return true;
         }
 
-        var isTime = DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var parsed);
+        text = LostPlus().Replace(text.Trim(), "+");
+        var culture = CultureInfo.InvariantCulture;
+        var isTime =
+            DateTimeOffset.TryParseExact(text, ["yyyyMMdd", "yyyyMMdd'T'HHmmssK"], culture, DateTimeStyles.AssumeUniversal, out var parsed)
+            || (Unambiguous().IsMatch(text) && DateTimeOffset.TryParse(text, culture, DateTimeStyles.AssumeUniversal, out parsed));
         time = parsed;
         return isTime;
     }
+
+    /// <summary>The plus of an offset arrives as a space unless the client has escaped it.</summary>
+    [GeneratedRegex(@"(?<=:[0-9.]+) (?=[0-9]{2}(:?[0-9]{2})?\z)(?<=^[0-9]{4}-.*)", RegexOptions.ExplicitCapture, 1000)]
+    private static partial Regex LostPlus();
+
+    /// <summary>The year comes first, or follows the name of a month.</summary>
+    [GeneratedRegex(
+        @"^[0-9]{4}[^0-9]|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec).{0,20}\b[0-9]{4}\b",
+        RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase,
+        1000
+    )]
+    private static partial Regex Unambiguous();
 }

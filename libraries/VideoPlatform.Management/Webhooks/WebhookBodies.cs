@@ -1,11 +1,17 @@
 using Lifecycle.Contracts.Webhooks;
 using Lifecycle.Store.Webhooks;
+using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Webhooks;
 
 /// <param name="Events">Events by key, such as <c>job_started</c>. Absent ones are off; in a PATCH they stay unchanged.</param>
 /// <param name="Secret">Generated if absent in a new webhook. The response then contains it.</param>
-public sealed record WebhookRequest(string? Url, Dictionary<string, bool>? Events, string? Secret, bool? IsActive);
+public sealed record WebhookRequest(
+    [property: Field(FieldSyntax.Trimmed)] string? Url,
+    [property: Field(FieldSyntax.Events)] Dictionary<string, bool>? Events,
+    string? Secret,
+    bool? IsActive
+);
 
 /// <param name="Secret">Only the response that generated the secret contains it.</param>
 public sealed record WebhookBody(

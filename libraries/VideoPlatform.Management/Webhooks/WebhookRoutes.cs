@@ -209,11 +209,6 @@ internal static class WebhookRoutes
             );
         }
 
-        if (request.Events?.Keys.Except(WebhookEvents.Keys).Any() == true)
-        {
-            return Problems.InvalidField.ToResult($"events can only contain {string.Join(", ", WebhookEvents.Keys)}, each true or false.");
-        }
-
         return request.Secret is null or { Length: > 0 and <= MaxSecret }
             ? null
             : Problems.InvalidField.ToResult($"secret must have 1 to {MaxSecret} characters.");

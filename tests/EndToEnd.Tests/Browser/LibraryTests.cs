@@ -60,6 +60,7 @@ public sealed class LibraryTests(Platform platform)
         await Assertions.Expect(page.Locator("tbody tr").First).ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Searchbox).FillAsync("clip-17");
         await page.Keyboard.PressAsync("Enter");
+        await page.GetByText("Search your library").ClickAsync();
         await Assertions.Expect(page.GetByText("Search: clip-17")).ToBeVisibleAsync();
         Assert.Empty(visitor.Errors);
     }

@@ -50,6 +50,7 @@ public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
         );
         Assert.InRange(await RecordedSecondsAsync(id), 20.5, 21.5);
         Assert.Equal("A match", await Store.ScalarAsync<string>("select file_name from videos"));
+        Assert.Equal("A match", await Store.ScalarAsync<string>("select title from videos"));
     }
 
     [Fact]

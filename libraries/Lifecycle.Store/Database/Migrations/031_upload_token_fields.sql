@@ -1,0 +1,2 @@
+-- Null: the holder of the token can set them.
+alter table upload_tokens add column description text, add column tags text[];

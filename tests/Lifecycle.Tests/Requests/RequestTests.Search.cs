@@ -1,0 +1,177 @@
+using System.Buffers.Text;
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Tests.Webhooks;
+using Microsoft.Extensions.Logging.Abstractions;
+using Npgsql;
+using VideoPlatform.Data;
+using VideoPlatform.Migrations;
+
+namespace Lifecycle.Tests.Requests;
+
+/// <summary>Searches and the order of titles.</summary>
+public sealed partial class RequestTests
+{
+    [Theory]
+    [InlineData("Cafe\u0301.mov", "Café|cafe|CAFÉS", "cafes-x")]
+    [InlineData("Résumé.mp4", "resume|Re\u0301sume\u0301|résu|\"resume\"", "-resume")]
+    [InlineData("Lecture one.mp4", "lectures|lectures one", "\"lectures\"")]
+    [InlineData("Stories, classes and a box.mp4", "story class boxes", "store class")]
+    [InlineData("Straße Łódź İzmir.mp4", "strasse lodz izmir", "strase")]
+    [InlineData("\u1112\u1161\u11AB \u304B\u3099\u304F.mp4", "한|がく", "할")]
+    [InlineData("IMG_1234.MOV", "IMG_1234.MOV|\"img_1234.mov\"|img_1234", "IMG_123.MOV")]
+    public async Task A_search_finds_a_name_however_it_is_typed(string name, string finding, string missing)
+    {
+        await _store.UploadedAsync(_owner.Id, name: name);
+        foreach (var typed in finding.Split('|'))
+        {
+            var found = await _owner.GetAsync($"/api/v1/videos?q={Uri.EscapeDataString(typed)}", Ct);
+            Assert.Contains('\u0002', Pick(Assert.Single(found.GetProperty("videos").EnumerateArray()), "highlight"));
+        }
+
+        Assert.Empty(await TitlesAsync($"q={Uri.EscapeDataString(missing)}"));
+    }
+
+    [Fact]
+    public async Task Every_letter_folds_like_its_decomposition_in_postgres()
+    {
+        var letters = await _store.QueryAsync(
+            "select chr(n), normalize(chr(n), nfd) from generate_series(192, 55203) n where chr(n) is not nfd normalized",
+            row => (Whole: row.GetString(0), Parts: row.GetString(1))
+        );
+        Assert.True(letters.Count > 12_000);
+        Assert.DoesNotContain(letters, each => char.IsLetter(each.Whole[0]) && Letters.Fold(each.Whole) != Letters.Fold(each.Parts));
+    }
+
+    [Fact]
+    public async Task A_signed_in_search_adds_what_is_public_of_other_accounts_and_nothing_else()
+    {
+        var (id, token) = await _host.RegisterAsync(Ct);
+        using var client = _host.Client(token);
+        TestAccount visitor = new(id, client);
+        foreach (
+            var (owner, number, visibility) in ((TestAccount, int, string)[])
+                [
+                    (_owner, 1, "public"),
+                    (visitor, 2, "private"),
+                    (_owner, 3, "private"),
+                    (_owner, 4, "unlisted"),
+                    (visitor, 5, "public"),
+                    (_owner, 10, "public"),
+                ]
+        )
+        {
+            var video = await _store.UploadedAsync(owner.Id, name: "DSC_77.mov");
+            await _store.ExecuteAsync("update videos set state = 'READY' where id = $1", video);
+            await owner.SendAsync(
+                HttpMethod.Patch,
+                $"/api/v1/videos/{video}",
+                new
+                {
+                    title = $"Otter {number}",
+                    visibility,
+                    metadata = new { secret = 1 },
+                },
+                200,
+                Ct
+            );
+        }
+
+        string[] all = ["Otter 1", "Otter 2", "Otter 5", "Otter 10"];
+        Assert.Equal(all, await TitlesAsync("q=otters&sort=title", visitor));
+        Assert.Equal(all, await TitlesAsync("q=otters&sort=created_at", visitor));
+        Assert.Equal(Enumerable.Reverse(all), await TitlesAsync("q=otters&sort=relevance", visitor));
+        foreach (var own in (string[])["", "q=otter&scope=own", "q=otter&status=ready", "q=DSC_77.mov"])
+        {
+            Assert.Equal(["Otter 5", "Otter 2"], await TitlesAsync(own, visitor));
+        }
+
+        Assert.DoesNotContain("Otter 5", await TitlesAsync("q=otter")); // with an API key
+        Assert.Contains("Otter 5", await TitlesAsync("q=otter&scope=own_and_public"));
+        Assert.Equal(["Otter 3"], await TitlesAsync("q=otter&scope=own_and_public&visibility=private"));
+        Assert.Equal("[]", Pick(await visitor.GetAsync("/api/v1/public/videos?q=dsc", Ct), "videos"));
+        var page = await visitor.GetAsync("/api/v1/videos?q=otter&limit=1", Ct);
+        var other = page.GetProperty("videos")[0];
+        var shown = await visitor.GetAsync($"/api/v1/public/videos/{Pick(other, "id")}", Ct);
+        Assert.Equal(("4", "False {} [] []"), (Pick(page, "total"), Pick(other, "owned metadata warnings downloads")));
+        Assert.Equal(
+            ["updated_at", "metadata", "visibility", "warnings", "downloads", "highlight", "owned"],
+            other.EnumerateObject().Select(field => field.Name).Where(name => !shown.TryGetProperty(name, out _))
+        );
+    }
+
+    [Fact]
+    public async Task Titles_sort_naturally_also_after_a_page_token_of_the_previous_release()
+    {
+        string[] titles = ["1", "2", "10", "Eagle", "école", "Part 2", "part 03", "Part 10", "Zoo"];
+        Dictionary<string, Guid> ids = [];
+        foreach (var title in titles.OrderDescending(StringComparer.Ordinal))
+        {
+            ids[title] = await _store.UploadedAsync(_owner.Id, name: $"{title}.mp4");
+        }
+
+        Assert.Equal(titles, await TitlesAsync("sort=title"));
+        Assert.Equal(titles[6..], await TitlesAsync("sort=title", after: $"{ids["Part 2"]}~{Base64Url.EncodeToString("part 2"u8)}"));
+    }
+
+    [Fact]
+    public async Task Videos_that_the_previous_release_indexes_before_or_after_the_migration_are_indexed_again()
+    {
+        const string OldIndexing = """
+            with ordered as (update video_order set title = $2 where video_id = $1)
+            insert into video_words values ($1, null, to_tsvector('simple', $2)) on conflict (video_id) do update set words = excluded.words
+            """;
+        var two = await _store.UploadedAsync(_owner.Id, name: "Résumé 2.mp4");
+        var ten = await _store.UploadedAsync(_owner.Id, name: "Résumé 10.mp4");
+        await Poll.UntilAsync(
+            () => _store.ScalarAsync<long>("select count(*) from unindexed_videos"),
+            left => left == 0,
+            Timely.Within(30),
+            "the first pass"
+        );
+        await _store.ExecuteAsync("drop function note_outdated_video cascade");
+        await _store.ExecuteAsync("drop table outdated_videos");
+        await _store.ExecuteAsync("delete from schema_migrations where name like '%folded_words%'");
+        await _store.ExecuteAsync(OldIndexing, two, "résumé 2");
+        await _store.ExecuteAsync(OldIndexing, ten, "résumé 10");
+        Assert.Equal(["Résumé 10", "Résumé 2"], await TitlesAsync("q=résumé&sort=title"));
+        Assert.Empty(await TitlesAsync("q=resume"));
+
+        var database = _store.ConnectionStrings["ConnectionStrings:videodb"]!;
+        await using var source = NpgsqlDataSource.Create(database);
+        await PlatformDatabase.Videos.MigrateAsync(source, NullLoggerFactory.Instance, Ct);
+        await IndexedAsync();
+
+        await using var worker = NpgsqlDataSource.Create(MigratedDatabase.As(database, "processing_worker"));
+        await worker.ExecuteAsync(OldIndexing, [two, "résumé 2"], Ct);
+        await IndexedAsync();
+        Assert.True(
+            await _store.ScalarAsync<bool>("select words @@ to_tsquery('simple', 'résumé') from video_words where video_id = $1", two)
+        );
+
+        Task IndexedAsync() =>
+            Poll.UntilAsync(
+                async () =>
+                {
+                    await _host.Get<VideoIndex>().FillAsync(Ct);
+                    return await TitlesAsync("q=resumes&sort=title");
+                },
+                titles => titles is ["Résumé 2", "Résumé 10"],
+                Timely.Within(30),
+                "the new index"
+            );
+    }
+
+    /// <summary>Reads a list one video at a time, so that every position is used as a page token.</summary>
+    private async Task<List<string>> TitlesAsync(string query, TestAccount? account = null, string? after = null)
+    {
+        List<string> titles = [];
+        do
+        {
+            var page = await (account ?? _owner).GetAsync($"/api/v1/videos?{query}&limit=1{(after is null ? "" : $"&after={after}")}", Ct);
+            titles.AddRange(page.GetProperty("videos").EnumerateArray().Select(video => Pick(video, "title")));
+            after = page.TryGetProperty("next", out var next) ? next.GetString() : null;
+        } while (after is not null && titles.Count < 20);
+
+        return titles;
+    }
+}
