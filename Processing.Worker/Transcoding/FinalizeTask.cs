@@ -30,6 +30,7 @@ public sealed class FinalizeTask(
             .SelectMany(chunk => chunk.Result.Files, (chunk, file) => (file.Name, chunk.LeaseToken))
             .Concat(audio?.Result.Files.Select(file => (file.Name, audio.LeaseToken)) ?? [])
             .Concat(storyboard is null ? [] : [(storyboard.Sprite.Name, task.LeaseToken)])
+            .Concat(plan.Files.Select(file => (file.Name, planned.LeaseToken)))
             .DistinctBy(entry => entry.Name)
             .ToDictionary(entry => entry.Name, entry => entry.LeaseToken);
         var encoded = MediaFinalizer.Finalize(
@@ -57,7 +58,7 @@ public sealed class FinalizeTask(
             new(
                 JsonSerializer.Serialize(finalized.Catalogue, MediaJson.Default.Catalogue),
                 JsonSerializer.Serialize(report, MediaJson.Default.ConformanceReport),
-                JsonSerializer.Serialize(plan.Source, TaskJson.Default.SourceInfo)
+                JsonSerializer.Serialize(plan.Source with { Warnings = report.Warnings }, TaskJson.Default.SourceInfo)
             ),
             ct
         );
@@ -112,6 +113,6 @@ public sealed class FinalizeTask(
                 ? $"{expected.Count} objects, sizes as written"
                 : $"missing or with a different size: {string.Join(", ", wrong.Take(5))}"
         );
-        return new([.. finalized.Report.Checks, check]);
+        return finalized.Report with { Checks = [.. finalized.Report.Checks, check] };
     }
 }

@@ -36,10 +36,7 @@ public sealed class PlanTask(
             await SourceDigest.EnsureAsync(outcomes, task, source.File, ct);
         }
 
-        await files.PutAsync(
-            context,
-            [.. plan.Normalized is { } normalized ? [normalized] : Array.Empty<MediaFile>(), .. plan.Copied?.Files ?? []]
-        );
+        await files.PutAsync(context, plan.Files);
         await faults.PassAsync(FaultPoint.TaskBeforeCommit, ct);
         var output = JsonSerializer.Serialize(new(task.LeaseToken, plan), TaskJson.Default.TaskOutputMediaPlan);
         return await outcomes.CompletePlanAsync(task, output, Work(plan, task.Job), ct);

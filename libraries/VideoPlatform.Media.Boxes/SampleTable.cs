@@ -135,7 +135,7 @@ internal sealed class SampleTable
         return values;
     }
 
-    private static int Timescale(Box header)
+    public static int Timescale(Box header)
     {
         var timescale = Word(header, IsWide(header) ? 5 : 3);
         Ensure(timescale > 0);
@@ -143,12 +143,12 @@ internal sealed class SampleTable
     }
 
     /// <summary>Version 1 of a box has times of 64 bits.</summary>
-    private static bool IsWide(Box box) => Word(box, 0) >> 24 == 1;
+    public static bool IsWide(Box box) => Word(box, 0) >> 24 == 1;
 
-    private static long Wide(Box box, int index) => ((long)Word(box, index) << 32) | (uint)Word(box, index + 1);
+    public static long Wide(Box box, int index) => ((long)Word(box, index) << 32) | (uint)Word(box, index + 1);
 
     /// <summary>Reads 32 bits. Word 0 has the version and flags, word 1 of a table the number of entries.</summary>
-    private static int Word(Box box, int index)
+    public static int Word(Box box, int index)
     {
         Ensure(index < box.Body.Length / 4);
         return BinaryPrimitives.ReadInt32BigEndian(box.Body.Span[(4 * index)..]);

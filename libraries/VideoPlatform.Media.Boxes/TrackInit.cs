@@ -9,7 +9,7 @@ internal sealed record TrackInit(ReadOnlyMemory<byte> Content, int Timescale, ui
     /// <summary>Size of the fields before a video sample entry's boxes.</summary>
     public const int VisualEntryHeader = 78;
 
-    private const int AudioEntryHeader = 28;
+    public const int AudioEntryHeader = 28;
 
     public static TrackInit Parse(ReadOnlyMemory<byte> content)
     {

@@ -40,6 +40,67 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
     {
         var offered = offer is null ? 0 : await OfferOpeningAsync(plan, source, scratchDir, offer, ct);
         await source.FetchAllAsync(ct);
+        try
+        {
+            return await EncodeAllAsync(plan, source, scratchDir, progress, offer, offered, ct);
+        }
+        catch (MediaFailureException failure) when (FfmpegFailures.HasChangedAudio(failure.Failure))
+        {
+            return await EncodeChangingAsync(plan, source, scratchDir, progress, ct);
+        }
+    }
+
+    /// <summary>Encodes tracks that change their channels or rate. Only decoding shows that, so other sources do not pay for it.</summary>
+    private async Task<AudioResult> EncodeChangingAsync(
+        MediaPlan plan,
+        SourceFile source,
+        string scratchDir,
+        IProgress<double>? progress,
+        CancellationToken ct
+    )
+    {
+        const string Steady = "steady";
+        var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
+        try
+        {
+            var (arguments, steady) = AudioArguments.Steady(plan, source.Path, Steady);
+            var command = FfmpegCommand.Of(plan.Settings, arguments, workDir, source.Path);
+            var messages = await ffmpeg.RunAsync(command with { OnLine = new FfmpegProgress("out_time_us", 1, 0, null).Accept }, ct);
+            var path = Path.Combine(workDir, Steady);
+            await OutputFile.OpenRead(path).DisposeAsync(); // refuses a link
+
+            // The first attempt's files can be published already, so these get other names.
+            steady = steady with { Audio = [.. steady.Audio.Select(track => track with { Name = $"{track.Name}-{Steady}" })] };
+            var result = await EncodeAllAsync(steady, new(path), scratchDir, progress, offer: null, offered: 0, ct);
+            return result with
+            {
+                Tracks = [.. result.Tracks.Zip(plan.Audio, (part, track) => part with { Name = track.Name })],
+                Damaged = Damaged(plan, messages),
+            };
+        }
+        finally
+        {
+            Directory.Delete(workDir, recursive: true);
+        }
+    }
+
+    private static List<string> Damaged(MediaPlan plan, string messages) =>
+        [
+            .. plan
+                .Audio.Where(track => track.Inputs.Any(input => FfmpegFailures.ReportsDamagedAudio(messages, input.StreamIndex)))
+                .Select(track => track.Name),
+        ];
+
+    private async Task<AudioResult> EncodeAllAsync(
+        MediaPlan plan,
+        SourceFile source,
+        string scratchDir,
+        IProgress<double>? progress,
+        SegmentOffer? offer,
+        int offered,
+        CancellationToken ct
+    )
+    {
         var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
         try
         {
@@ -60,16 +121,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
             // Both must end before the folders are removed. If ffmpeg fails, that also explains why its output is incomplete.
             await Task.WhenAll(encoding, splitting).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             var messages = await encoding;
-            return new AudioResult
-            {
-                Tracks = await splitting,
-                Damaged =
-                [
-                    .. plan
-                        .Audio.Where(track => FfmpegFailures.ReportsDamagedAudio(messages, track.StreamIndex))
-                        .Select(track => track.Name),
-                ],
-            };
+            return new AudioResult { Tracks = await splitting, Damaged = Damaged(plan, messages) };
         }
         finally
         {
@@ -171,7 +223,8 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
 
                 // The first segment is offered immediately, then twice as many each time, so that a long video has few offers.
                 var ready = tracks.Min(track => track.Count);
-                if (offer is not null && ready > offered && ready >= 2 * offered)
+                // The last segment of a failed process is incomplete.
+                if (offer is not null && !encoding.IsFaulted && ready > offered && ready >= 2 * offered)
                 {
                     var parts = tracks.Select(track => TrackPart.Join(track[offered..ready])).ToList();
                     offered = await offer(offered, parts, ct) ? ready : offered;

@@ -38,12 +38,13 @@ public static class MediaFinalizer
         var seconds = video.Concat(sound).Select(track => track.EndSeconds).DefaultIfEmpty(0).Max();
         var catalogue = new CatalogueBuilder(plan, version, stored).Build([.. video, .. sound], seconds) with
         {
-            Poster = ChoosePoster(ordered) is { } poster ? stored(poster) : null,
+            Poster = (plan.Cover ?? ChoosePoster(ordered)) is { } poster ? stored(poster) : null,
             Storyboard = storyboard is var (sprite, (columns, rows, tileWidth, tileHeight, count, interval))
                 ? new(stored(sprite), columns, rows, tileWidth, tileHeight, count, interval)
                 : null,
         };
-        return new FinalizedMedia(catalogue, new Conformance(plan, ordered).Check(video, sound, audio?.Damaged ?? [], catalogue));
+        var report = new Conformance(plan, ordered).Check(video, sound, audio?.Damaged ?? [], catalogue);
+        return new FinalizedMedia(catalogue, SourceComparer.Complete(report, plan, catalogue));
     }
 
     private static MediaFile? ChoosePoster(List<ChunkResult> chunks)

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Lifecycle.Contracts.Media;
 
 namespace VideoPlatform.Media;
 
@@ -16,6 +17,15 @@ public sealed record MediaPlan : IJsonOnDeserialized
 
     /// <summary>The source in Matroska, for chunk and audio tasks, if its own container has no exact index.</summary>
     public MediaFile? Normalized { get; init; }
+
+    /// <summary>The poster of a source without video.</summary>
+    public MediaFile? Cover { get; init; }
+
+    /// <summary><see langword="null"/> in plans of earlier releases.</summary>
+    public SourceAccount? Account { get; init; }
+
+    /// <summary>The files that the plan task made.</summary>
+    internal IEnumerable<MediaFile> Files => new[] { Normalized, Cover }.OfType<MediaFile>().Concat(Copied?.Files ?? []);
 
     /// <summary>The copied tracks, if the source needs no encoding. There are no chunk and audio tasks then.</summary>
     public CopiedTracks? Copied { get; init; }
@@ -108,7 +118,15 @@ public sealed record SourceInfo(
     int Height,
     int Rotation,
     IReadOnlyList<string> AudioCodecs
-);
+)
+{
+    /// <summary>Set when the version is finished.</summary>
+    public IReadOnlyList<MediaWarning>? Warnings { get; init; }
+}
+
+/// <summary>What becomes of each part of the source, and the figures that the output is compared with.</summary>
+/// <param name="Aspect">Display width by height, or <see langword="null"/> without video.</param>
+public sealed record SourceAccount(IReadOnlyList<SourceEntry> Entries, double DurationSeconds, double? Aspect);
 
 /// <summary>The picture and its renditions. Times are in ticks of 1/90000 s from the origin.</summary>
 public sealed record VideoPlan
@@ -165,7 +183,40 @@ public sealed record PictureFormat(
 
     /// <summary>Whether some frames have a time outside the video. They are dropped.</summary>
     public bool HasStrays { get; init; }
+
+    /// <summary>Whether the shape of the pixels is among what changes.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ChangesAspect { get; init; }
+
+    public CropPlan? Crop { get; init; }
+
+    /// <summary><see langword="null"/> leaves any rotation to ffmpeg, as plans of earlier releases do.</summary>
+    public Orientation? Orientation { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasAlpha { get; init; }
+
+    /// <summary>Replaces ffmpeg's default decoder.</summary>
+    public string? Decoder { get; init; }
+
+    /// <summary>The source's matrix as the scale filter names it, if it is declared and converted.</summary>
+    public string? Matrix { get; init; }
+
+    /// <summary>The light that becomes white, in cd/m². <see langword="null"/> leaves it to each frame's metadata.</summary>
+    public double? PeakNits { get; init; }
+
+    /// <summary>Set if the source has more than 60 frames a second.</summary>
+    public FrameGrid? Grid { get; init; }
 }
+
+public sealed record CropPlan(int Width, int Height, int Left, int Top);
+
+/// <summary>Quarter turns and mirroring: rows and columns are exchanged first, then flipped.</summary>
+public sealed record Orientation(bool Transposes, bool FlipsAcross, bool FlipsDown);
+
+/// <summary>Intervals of source ticks. Only the first frame of each is kept, so chunks agree wherever they begin.</summary>
+/// <param name="Distance">Between the source's frames. Assumed where the filters start and know no previous frame.</param>
+public sealed record FrameGrid(long Start, double Step, long Distance);
 
 /// <summary>Kinds of source colours. All become 8-bit limited range. RGB, wide gamuts and HDR also become BT.709.</summary>
 public enum ColourConversion
@@ -187,6 +238,9 @@ public enum ColourConversion
 
     /// <summary>The wider primaries of phones and screens.</summary>
     DisplayP3,
+
+    /// <summary>Standard primaries with a matrix that players do not expect.</summary>
+    OtherMatrix,
 }
 
 /// <summary>Colour description of the output, in ffmpeg's names.</summary>
@@ -261,4 +315,24 @@ public sealed record AudioTrackPlan(
 {
     /// <summary>Channels of the source's track. 0 in plans of earlier versions, which did not record it.</summary>
     public int SourceChannels { get; init; }
+
+    public ChannelMix Mix { get; init; }
+
+    /// <summary>Set if the source has a stream for each speaker.</summary>
+    public IReadOnlyList<AudioInput>? Parts { get; init; }
+
+    internal IReadOnlyList<AudioInput> Inputs => Parts ?? [new(StreamIndex, null)];
+}
+
+/// <param name="Speaker">ffmpeg's name, such as <c>FL</c>, or <see langword="null"/> if the stream is a whole track.</param>
+public sealed record AudioInput(int StreamIndex, string? Speaker);
+
+public enum ChannelMix
+{
+    ByLayout,
+
+    /// <summary>The channels have no usable layout. The first is left, the second right, and the others are in the middle.</summary>
+    Discrete,
+
+    Ambisonic,
 }

@@ -81,9 +81,10 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             {
                 return null;
             }
-            Check(probe, probe, index, isWhole: false);
-            var plan = Assemble(source.Path, probe, probe, samples, index, null, settings);
-            return plan with { Layout = mp4.LayoutOf(plan, index) };
+            SourceReading reading = new(probe, await SourceHeader.ReadAsync(source.Path, probe, ct), probe, samples, index);
+            Check(reading, isWhole: false);
+            var plan = Assemble(source.Path, reading, settings);
+            return reading.Header.ChangesSpeed ? null : plan with { Layout = mp4.LayoutOf(plan, index) };
         }
         catch (MediaFailureException)
         {
@@ -102,14 +103,19 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
     {
         var prober = new SourceProbe(ffmpeg, settings, workDir);
         var original = await prober.ProbeUploadAsync(path, ct);
+        var header = await SourceHeader.ReadAsync(path, original, ct);
         progress?.Report(0.1);
 
-        var (readPath, probe, normalized) = (path, original, (MediaFile?)null);
-        if (Normalizer.IsNeeded(original))
+        var (readPath, probe, normalized) = (path, original, (NormalizedSource?)null);
+        if (Normalizer.IsNeeded(original, header))
         {
+            if (original.Video is { PixelFormat: null or "" })
+            {
+                await PictureSamples.ReadAsync(prober, path, original, ct); // its refusal names the codec, unlike the muxer's
+            }
             var lacksTimes = Normalizer.MayLackTimes(original) && (await PictureSamples.ReadAsync(prober, path, original, ct)).IsReordered;
-            normalized = await new Normalizer(ffmpeg, settings).RemuxAsync(path, original, lacksTimes, workDir, scratchDir, ct);
-            readPath = Path.GetFullPath(normalized.PathIn(scratchDir));
+            normalized = await new Normalizer(ffmpeg, settings).RemuxAsync(path, original, header, lacksTimes, workDir, scratchDir, ct);
+            readPath = Path.GetFullPath(normalized.File.PathIn(scratchDir));
             probe = await prober.ProbeAsync(readPath, "matroska", ct);
             progress?.Report(0.5);
         }
@@ -119,9 +125,14 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var indexing = PacketIndex.ReadAsync(prober, readPath, probe, sampling, cuts, settings.MaxFrames, ct);
         await Task.WhenAll(sampling, indexing); // if both fail, the first one's reason is reported
         var (samples, index) = (await sampling, await indexing);
-        Check(original, probe, index, original.Demuxer == "matroska" && await MatroskaSize.IsWholeAsync(path, ct));
+        SourceReading reading = new(original, header, probe, samples, index)
+        {
+            Normalized = normalized,
+            Cover = await new CoverImage(ffmpeg, settings).ExtractAsync(path, original, workDir, scratchDir, ct),
+        };
+        Check(reading, original.Demuxer == "matroska" && await MatroskaHeader.IsWholeAsync(path, ct));
         progress?.Report(1);
-        var plan = Assemble(path, original, probe, samples, index, normalized, settings);
+        var plan = Assemble(path, reading, settings);
         if (cuts?.Segments(plan, index.Frames!) is not { } segments)
         {
             return plan;
@@ -136,8 +147,9 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
 
     /// <param name="isWhole">Whether the file is as long as its header declares. A duration beyond its content is then merely wrong, as
     /// after an interrupted recording.</param>
-    private static void Check(IMediaAnalysis original, IMediaAnalysis probe, SourceIndex index, bool isWhole)
+    private static void Check(SourceReading source, bool isWhole)
     {
+        var (original, header, probe, _, index) = source;
         if (index.Streams.Values.All(times => times.Count == 0))
         {
             throw new MediaUnusableException("Not a video: the file contains neither picture nor sound.");
@@ -151,12 +163,13 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             )
         )
         {
-            throw new MediaUnusableException("The file's video cannot be decoded: it is damaged, or its codec is not supported.");
+            throw original.Undecodable(header);
         }
         // Some containers count their duration from 0, others from the first timestamp.
         var held = VideoPlan.SecondsOf(index.EndTicks) - Math.Min(0, probe.StartSeconds);
         if (
             !isWhole
+            && !header.ChangesSpeed
             && original.Demuxer is "mov" or "matroska" or "avi"
             && held < (original.DurationSeconds * TruncatedPart) - TruncatedSlackSeconds
         )
@@ -167,19 +180,12 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         }
     }
 
-    private static MediaPlan Assemble(
-        string path,
-        IMediaAnalysis original,
-        IMediaAnalysis probe,
-        PictureSamples? samples,
-        SourceIndex index,
-        MediaFile? normalized,
-        MediaSettings settings
-    )
+    private static MediaPlan Assemble(string path, SourceReading source, MediaSettings settings)
     {
-        var stream = index.Frames is null ? null : probe.Video;
+        var (original, _, probe, _, index) = source;
+        var stream = index.Frames is null ? null : original.Video;
         var origin = Origin(index, probe.Audio);
-        var audio = AudioPlanner.Plan(probe.Audio, index, origin, settings);
+        var audio = AudioPlanner.Plan(source, origin, settings);
         if (stream is null && audio.Count == 0)
         {
             throw new MediaUnusableException("Not a video: the file contains neither picture nor sound.");
@@ -204,32 +210,30 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
                 stream?.Width ?? 0,
                 stream?.Height ?? 0,
                 stream?.ClockwiseRotation ?? 0,
-                [.. audio.Select(track => probe.Audio.First(source => source.Index == track.StreamIndex).CodecName!)]
+                [.. audio.Select(track => original.Audio.First(each => source.IndexOf(each.Index) == track.StreamIndex).CodecName!)]
             ),
-            Normalized = normalized,
+            Normalized = source.Normalized?.File,
+            Cover = source.Cover,
             Demuxer = probe.Demuxer,
             OriginTicks = origin,
             DurationSeconds = duration,
             Audio = audio,
             Chunks = [],
         };
-        return stream is null ? plan : WithVideo(plan, stream, samples, index.Frames!, origin + soundEnd, probe.StartSeconds);
+        plan = stream is null ? plan : WithVideo(plan, probe, source.Samples!, index.Frames!, origin + soundEnd);
+        return plan with { Account = new SourceAccountant(source, plan).Account() };
     }
 
-    private static MediaPlan WithVideo(
-        MediaPlan plan,
-        VideoStream stream,
-        PictureSamples? samples,
-        FrameTimes frames,
-        long soundEnd,
-        double startSeconds
-    )
+    private static MediaPlan WithVideo(MediaPlan plan, IMediaAnalysis probe, PictureSamples samples, FrameTimes frames, long soundEnd)
     {
+        var stream = probe.Video!;
         var (settings, origin) = (plan.Settings, plan.OriginTicks);
-        var picture = PicturePlanner.Plan(stream, samples, frames);
-        var shown = frames.Shown(origin, soundEnd, picture.ChangesSize ? null : settings.SegmentSeconds);
+        var picture = PicturePlanner.Plan(probe, samples, frames);
+        // A matrix that only some frames carry restarts the filters, as a new size does.
+        var restarts = picture.ChangesSize || (samples.Matrices.Count > 0 && probe.RawOf(stream).Side("displaymatrix") is null);
+        var shown = frames.On(picture.Grid).Shown(origin, soundEnd, restarts ? null : settings.SegmentSeconds);
         var end = shown.End - origin;
-        var rate = frames.Rate();
+        var rate = picture.Grid is { } grid ? Math.Round(VideoPlan.Timescale / grid.Step, 3) : frames.Rate();
         var video = new VideoPlan
         {
             StreamIndex = stream.Index,
@@ -243,7 +247,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             Storyboard = StoryboardPlanner.Plan(VideoPlan.SecondsOf(end), picture, settings),
         };
         var pixels = (long)stream.Size.Width * stream.Size.Height;
-        return plan with { Video = video, Chunks = ChunkPlanner.Plan(video, shown, origin, startSeconds, pixels, settings) };
+        return plan with { Video = video, Chunks = ChunkPlanner.Plan(video, shown, origin, probe.StartSeconds, pixels, settings) };
     }
 
     /// <summary>Returns the start of the first track, ignoring encoder priming.</summary>

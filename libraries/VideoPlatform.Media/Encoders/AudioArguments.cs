@@ -27,6 +27,8 @@ internal static class AudioArguments
             .. FfmpegArguments.Quiet,
             .. FfmpegArguments.Input(plan.Demuxer),
             "-copyts",
+            "-reinit_filter", // restarted filters would fill the time before them with silence again
+            "0",
             "-vn",
             "-sn",
             "-dn",
@@ -35,13 +37,49 @@ internal static class AudioArguments
             .. plan.Audio.SelectMany(track => Track(plan, track, seconds)),
         ];
 
+    /// <summary>Returns the arguments that decode all tracks to a file in which they never change, and the plan for that file.</summary>
+    public static (IReadOnlyList<string> Arguments, MediaPlan Plan) Steady(MediaPlan plan, string sourcePath, string output)
+    {
+        var inputs = plan.Audio.SelectMany(track => track.Inputs, (track, input) => (Track: track, input.StreamIndex)).ToList();
+        string[] arguments =
+        [
+            .. FfmpegArguments.Quiet,
+            .. FfmpegArguments.Input(plan.Demuxer),
+            "-copyts",
+            "-i",
+            FfmpegArguments.FileUrl(sourcePath),
+            .. inputs.SelectMany(
+                (each, i) =>
+                    AudioFilters.Steady(each.StreamIndex, i, Shifted(plan, each.Track), ChannelsOf(each.Track), each.Track.SampleRate)
+            ),
+            .. FfmpegArguments.OnlyMedia,
+            "-f",
+            "matroska",
+            output,
+        ];
+        var tracks = plan.Audio.Select(track =>
+            track with
+            {
+                StreamIndex = IndexOf(track.StreamIndex),
+                Parts = track.Parts?.Select(part => part with { StreamIndex = IndexOf(part.StreamIndex) }).ToList(),
+                Mix = ChannelMix.ByLayout,
+                SourceChannels = ChannelsOf(track),
+            }
+        );
+        return (arguments, plan with { Demuxer = "matroska", OriginTicks = OutputClock.ShiftTicks, Audio = [.. tracks] });
+
+        int IndexOf(int stream) => inputs.FindIndex(each => each.StreamIndex == stream);
+    }
+
+    private static int ChannelsOf(AudioTrackPlan track) => track.Parts is null ? track.Channels : 1;
+
     private static IEnumerable<string> Track(MediaPlan plan, AudioTrackPlan track, double? seconds) =>
         [
+            "-filter_complex",
+            $"{Filters(plan, track)}{(seconds is null ? "" : $",atrim=end_sample={(long)(seconds * track.SampleRate)}")}[{track.Name}]",
             "-map",
-            $"0:{track.StreamIndex}",
+            $"[{track.Name}]",
             .. EncoderProfile.Audio(plan.Settings.AudioCodec, track.Kbps),
-            "-af",
-            Filters(plan, track) + (seconds is null ? "" : $",atrim=end_sample={(long)(seconds * track.SampleRate)}"),
             .. IsSegmented(plan) ? [.. FragmentedMuxer, .. _writtenImmediately] : (string[])[.. FfmpegArguments.OnlyMedia, "-f", "webm"],
             OutputName(plan, track),
         ];
@@ -59,20 +97,23 @@ internal static class AudioArguments
     /// </summary>
     private static string MinGapSeconds(MediaPlan plan) => plan.Normalized is null ? "0.03" : "0.015";
 
+    private static string Shifted(MediaPlan plan, AudioTrackPlan track) =>
+        AudioFilters.Mix(track.Mix, track.SourceChannels)
+        + $"asetpts=PTS{(OutputClock.ShiftTicks - plan.OriginTicks) / (decimal)VideoPlan.Timescale:+0.000000;-0.000000}/TB,";
+
     private static string Filters(MediaPlan plan, AudioTrackPlan track)
     {
         var isOpus = !IsSegmented(plan);
-        var shift = $"{(OutputClock.ShiftTicks - plan.OriginTicks) / (decimal)VideoPlan.Timescale:+0.000000;-0.000000}";
         var rate = isOpus ? OpusRate : track.SampleRate;
         var first = (long)OutputClock.ShiftSeconds * rate;
-        var layout = track.Channels == 1 ? "mono" : "stereo";
-        // More than eight channels have no layout for mixing. Such recordings have their programme on the first two.
-        var chosen = track.SourceChannels > 8 ? "pan=stereo|c0=c0|c1=c1," : "";
         var toEnd = plan.Video is null ? "" : $",apad=whole_len={(long)(plan.EndOf(track) * rate)}";
-        var format = $"aformat=sample_fmts={(isOpus ? "flt" : "fltp")}:sample_rates={rate}:channel_layouts={layout}";
         // The second aresample fills gaps with silence, so after it the number of samples gives the time.
-        return $"{chosen}asetpts=PTS{shift}/TB,aresample={rate},"
-            + $"aresample={rate}:async=1:min_hard_comp={MinGapSeconds(plan)}:first_pts={first},"
-            + $"{format}{toEnd},asetpts=N+{first}";
+        var aligned =
+            $"{Shifted(plan, track)}aresample={rate},aresample={rate}:async=1:min_hard_comp={MinGapSeconds(plan)}:first_pts={first}";
+        var whole = track.Parts is { } parts
+            ? string.Concat(parts.Select((part, i) => $"[0:{part.StreamIndex}]{AudioFilters.Place(part.Speaker!)},{aligned}[p{i}];"))
+                + $"{string.Concat(parts.Select((_, i) => $"[p{i}]"))}amix=inputs={parts.Count}:normalize=0,{AudioFilters.Limiter}"
+            : $"[0:{track.StreamIndex}]{aligned}";
+        return $"{whole},{AudioFilters.Format(track.Channels, rate, isOpus ? "flt" : "fltp")}{toEnd},asetpts=N+{first}";
     }
 }

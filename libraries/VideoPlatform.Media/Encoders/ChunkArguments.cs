@@ -47,6 +47,7 @@ internal static class ChunkArguments
             "-threads",
             threads,
             .. FfmpegArguments.Input(plan.Demuxer),
+            .. GeometryFilters.InputOptions(video.Picture, video.StreamIndex),
             "-copyts",
             "-noaccurate_seek",
             .. seekSeconds is { } seek ? ["-ss", $"{seek:0.000}"] : Array.Empty<string>(),

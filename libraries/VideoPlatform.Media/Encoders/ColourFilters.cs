@@ -7,6 +7,9 @@ namespace VideoPlatform.Media.Encoders;
 /// </summary>
 internal static class ColourFilters
 {
+    /// <summary>Ends a scale filter. JPEG cannot declare a matrix: viewers assume BT.601.</summary>
+    public const string ToJpeg = "out_color_matrix=bt601:out_range=pc,format=yuvj420p";
+
     private const string CurveName = "to-linear.cube";
     private const int CurvePoints = 1024;
 
@@ -19,9 +22,10 @@ internal static class ColourFilters
     /// <summary>Linear Display P3 to BT.709.</summary>
     private const string FromP3 = "rr=1.2249:rg=-0.2249:gr=-0.0421:gg=1.0421:br=-0.0197:bg=-0.0786:bb=1.0983";
 
-    /// <summary>The source's light levels give the peak. They are then deleted, or newer versions would pass them on.</summary>
-    private const string ToneMap =
-        $"format=gbrpf32le,lut1d={CurveName},setparams=color_trc=linear,colorchannelmixer={From2020},tonemap=hable:desat=0,"
+    /// <summary>The source's light levels are deleted afterwards, or newer versions would pass them on.</summary>
+    private static string ToneMap(double? peakNits) =>
+        $"format=gbrpf32le,lut1d={CurveName},setparams=color_trc=linear,colorchannelmixer={From2020},"
+        + $"tonemap=hable:desat=0:peak={peakNits / 100 ?? 0},"
         + "sidedata=delete:MASTERING_DISPLAY_METADATA,sidedata=delete:CONTENT_LIGHT_LEVEL,scale,format=gbrp16le";
 
     private const string To709 = "out_color_matrix=bt709:out_range=tv";
@@ -37,13 +41,14 @@ internal static class ColourFilters
             ColourConversion.Rgb => $"{scale}:{To709}",
             ColourConversion.WideGamut => ThroughLinear("bt2020", Gamut(From2020)),
             ColourConversion.DisplayP3 => ThroughLinear("bt709", Gamut(FromP3)),
-            ColourConversion.Pq or ColourConversion.Hlg => ThroughLinear("bt2020", ToneMap),
+            ColourConversion.Pq or ColourConversion.Hlg => ThroughLinear("bt2020", ToneMap(picture.PeakNits)),
+            ColourConversion.OtherMatrix => $"{From("bt709")}:{To709}",
             _ => scale,
         };
 
-        string ThroughLinear(string matrix, string filters) =>
-            $"{scale}:in_color_matrix={matrix}:in_range={(picture.IsFullRange ? "pc" : "tv")},"
-            + $"{filters},{Power(1 / Gamma)},scale={To709}";
+        string From(string usual) => $"{scale}:in_color_matrix={picture.Matrix ?? usual}:in_range={(picture.IsFullRange ? "pc" : "tv")}";
+
+        string ThroughLinear(string matrix, string filters) => $"{From(matrix)},{filters},{Power(1 / Gamma)},scale={To709}";
     }
 
     /// <summary>Tags the frames. From 7.1, ffmpeg converts untagged frames to the encoder's matrix, and ignores its other tags.</summary>

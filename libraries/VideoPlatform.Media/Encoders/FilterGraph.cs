@@ -13,9 +13,6 @@ internal static class FilterGraph
 
     private const int PosterShortSide = 720;
 
-    /// <summary>Ends a scale filter. JPEG cannot declare a matrix: viewers assume BT.601.</summary>
-    private const string ToJpeg = "out_color_matrix=bt601:out_range=pc,format=yuvj420p";
-
     public static string RenditionLabel(int index) => $"r{index}";
 
     /// <param name="coversHoles">Whether to fill holes in the picture with the previous frame, or with black if there is none.</param>
@@ -58,13 +55,13 @@ internal static class FilterGraph
 
         if (chunk.PosterTick is { } poster)
         {
-            graph.Append($";[p]select='{IsFrame(poster)}',scale={ToJpeg}[{PosterLabel}]");
+            graph.Append($";[p]select='{IsFrame(poster)}',scale={ColourFilters.ToJpeg}[{PosterLabel}]");
         }
         if (chunk.TileTicks.Count > 0)
         {
             var tile = video.Storyboard!;
             graph.Append($";[t]select='{string.Join('+', chunk.TileTicks.Distinct().Select(IsFrame))}',");
-            graph.Append($"{Scale(tile.TileWidth, tile.TileHeight)}:{ToJpeg}[{TilesLabel}]");
+            graph.Append($"{Scale(tile.TileWidth, tile.TileHeight)}:{ColourFilters.ToJpeg}[{TilesLabel}]");
         }
         return graph.ToString();
     }
@@ -117,12 +114,8 @@ internal static class FilterGraph
     private static string Source(MediaPlan plan, ChunkPlan chunk, bool keepsEarlier)
     {
         var video = plan.Video!;
-        var filters = new List<string>();
+        var filters = GeometryFilters.Deinterlace(video.Picture).ToList();
         var sourceEnd = OutputClock.SecondsOfTicks(plan.OriginTicks + video.EndTicks);
-        if (video.Picture.Interlaced)
-        {
-            filters.Add($"bwdif=mode=send_frame:parity=auto:deint={(video.Picture.IsPartlyInterlaced ? "interlaced" : "all")}");
-        }
         if (video.Picture.HasStrays)
         {
             filters.Add($"select='between(t,{OutputClock.Seconds(video.Segments[0].Cut)},{sourceEnd})'");
@@ -130,6 +123,12 @@ internal static class FilterGraph
         if (video.Picture.DropRepeated)
         {
             filters.Add("select='isnan(prev_selected_pts)+gt(pts,prev_selected_pts)'");
+        }
+        if (video.Picture.Grid is var (gridStart, step, distance))
+        {
+            var previous = $"if(isnan(prev_pts),pts-{distance},prev_pts)";
+            string Interval(string time) => $"floor(({time}{-gridStart:+0;-0})/{step})";
+            filters.Add($"settb=1/{VideoPlan.Timescale},select='not(eq({Interval("pts")},{Interval(previous)}))'");
         }
 
         var next = chunk.FirstSegment + chunk.SegmentCount;
@@ -148,14 +147,17 @@ internal static class FilterGraph
         return string.Join(',', filters);
     }
 
-    /// <summary>Converts to the largest rendition: size, then colours, then 8 bits.</summary>
+    /// <summary>Converts to the largest rendition: shape, then size, then colours, then 8 bits.</summary>
     public static string First(PictureFormat picture, RenditionPlan rendition)
     {
         var (width, height) = (rendition.Width, rendition.Height);
-        var scale = picture.ChangesSize
-            ? $"scale='2*round(min({width},{height}*dar)/2)':'2*round(min({height},{width}/dar)/2)':flags=bicubic"
-            : Scale(width, height);
-        var pad = picture.ChangesSize ? $",pad={width}:{height}:(ow-iw)/2:(oh-ih)/2" : "";
-        return $"{ColourFilters.Convert(picture, scale)},{ColourFilters.Declare(picture.Colours)}{pad}";
+        string[] filters =
+        [
+            .. GeometryFilters.Upright(picture),
+            .. picture.ChangesSize ? [GeometryFilters.Fit(width, height)] : Array.Empty<string>(),
+            ColourFilters.Convert(picture, Scale(width, height)),
+            ColourFilters.Declare(picture.Colours),
+        ];
+        return string.Join(',', filters);
     }
 }

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using VideoPlatform.Media.Boxes;
 using VideoPlatform.Media.Ffmpeg;
 
@@ -27,7 +26,7 @@ internal static class VideoSegmenter
         var initFile = await MediaFile.WriteAsync(
             scratchDir,
             $"video/{rendition.Name}/init-{chunk.Index:D5}.mp4",
-            WithAverageRate(init),
+            VideoInit.Clean(init.Content),
             "video/mp4",
             ct
         );
@@ -57,27 +56,13 @@ internal static class VideoSegmenter
             : throw new InvalidDataException("The encoder made more key frames than requested.");
     }
 
-    /// <summary>
-    /// For an unknown average bit rate, ffmpeg 5.1 writes the maximum and later versions write 0. Without this difference, chunks from both
-    /// have the same initialization segment.
-    /// </summary>
-    private static byte[] WithAverageRate(TrackInit init)
-    {
-        var content = init.Content.ToArray();
-        var entry = Box.Enumerate(Box.Find(content, "moov/trak/mdia/minf/stbl/stsd").Body[8..]).First();
-        if (Box.TryFind(entry.Body[TrackInit.VisualEntryHeader..], "btrt") is { Body: { Length: 12, Span: [.., 0, 0, 0, 0] } rates })
-        {
-            rates[4..8].CopyTo(MemoryMarshal.AsMemory(rates[8..])); // buffer size, maximum, average
-        }
-        return content;
-    }
-
     /// <returns><see langword="null"/> if it has no picture, or cannot be decoded with the first half's initialization segment.</returns>
     private static async Task<IReadOnlyList<Sample>?> ReadHalfAsync(string path, TrackInit first, CancellationToken ct)
     {
         await using var file = OutputFile.OpenRead(path);
         var reader = new FragmentReader(file);
-        return (await reader.ReadInitAsync(ct)).Content.Span.SequenceEqual(first.Content.Span) ? await reader.ReadFragmentAsync(ct) : null;
+        var init = await reader.ReadInitAsync(ct);
+        return VideoInit.Clean(init.Content).SequenceEqual(VideoInit.Clean(first.Content)) ? await reader.ReadFragmentAsync(ct) : null;
     }
 
     /// <param name="shown">The segment's samples in decode order, with output times.</param>

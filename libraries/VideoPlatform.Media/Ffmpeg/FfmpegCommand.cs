@@ -63,7 +63,8 @@ internal static class FfmpegArguments
     /// The only demuxers allowed for sources, which are untrusted. None of them opens a second file (mov's data references are off). A
     /// playlist, in contrast, names files and addresses to read.
     /// </summary>
-    public const string AllowedDemuxers = "mov,matroska,mpegts,avi,flv,ogg,mpeg,asf,mxf,ivf,dv,wav,w64,aiff,mp3,flac,aac,ac3,eac3,caf,amr";
+    public const string AllowedDemuxers =
+        "mov,matroska,mpegts,avi,flv,ogg,mpeg,asf,mxf,ivf,dv,wav,w64,aiff,mp3,flac,aac,ac3,eac3,caf,amr,gif";
 
     /// <summary>Arguments before an untrusted input with a known demuxer.</summary>
     public static IEnumerable<string> Input(string demuxer) =>

@@ -27,6 +27,7 @@ internal static class FfmpegFailures
         (NoMemory, FailureCategory.Resources, "The worker ran out of memory."),
         ("Resource temporarily unavailable", FailureCategory.Resources, "The worker ran out of processes or threads."),
         ("Unknown encoder", FailureCategory.Resources, Lacking),
+        ("Unknown decoder", FailureCategory.Media, NoDecoder),
         ("No such filter", FailureCategory.Resources, Lacking),
         ("Option not found", FailureCategory.Resources, Lacking),
         ("Decoder (codec", FailureCategory.Media, NoDecoder),
@@ -50,6 +51,9 @@ internal static class FfmpegFailures
 
     /// <summary>Where 5.1 leaves an output without frames empty, later versions fail.</summary>
     public static bool HasEmptyOutput(MediaFailure failure) => failure.IsPermanent && failure.StderrTail.Contains("received no packets");
+
+    /// <summary>With <c>-reinit_filter 0</c>, ffmpeg fails where a stream changes its channels or sample rate.</summary>
+    public static bool HasChangedAudio(MediaFailure failure) => failure.StderrTail.Contains("Changing audio frame properties");
 
     /// <summary>Checks for errors of an audio stream's decoder, in the words of ffmpeg 5.1 and in those of later versions.</summary>
     public static bool ReportsDamagedAudio(string stderrTail, int streamIndex) =>

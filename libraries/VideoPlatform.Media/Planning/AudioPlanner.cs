@@ -46,45 +46,47 @@ internal static partial class AudioPlanner
         ["ind"] = ("id", "Bahasa Indonesia"),
     };
 
-    public static IReadOnlyList<AudioTrackPlan> Plan(
-        IEnumerable<AudioStream> streams,
-        SourceIndex index,
-        long originTicks,
-        MediaSettings settings
-    )
+    public static IReadOnlyList<AudioTrackPlan> Plan(SourceReading source, long originTicks, MediaSettings settings)
     {
-        var tracks = streams.Where(stream => index.Streams[stream.Index].Count > 0).Take(settings.MaxAudioTracks).ToList();
-        var preferred = tracks.FirstOrDefault(stream => stream.Disposition?.GetValueOrDefault("default") == true)
+        var tracks = AudioSources
+            .Tracks(source.Original.Audio.Where(stream => TimesOf(stream)?.Count > 0))
+            .Take(settings.MaxAudioTracks)
+            .ToList();
+        var preferred = tracks.Find(track => track.Exists(stream => stream.Disposition?.GetValueOrDefault("default") == true))
             ?? tracks.FirstOrDefault();
         var labels = new HashSet<string>();
-        return
-        [
-            .. tracks
-                .OrderBy(stream => stream != preferred)
-                .Select(
-                    (stream, i) =>
-                    {
-                        var channels = stream.Channels == 1 ? 1 : 2;
-                        var times = index.Streams[stream.Index];
-                        return new AudioTrackPlan(
-                            stream.Index,
-                            $"audio-{i + 1}",
-                            LanguageOf(stream),
-                            LabelOf(stream, i + 1, labels),
-                            stream == preferred,
-                            channels,
-                            stream.SampleRateHz is 44_100 or 22_050 or 11_025 ? 44_100 : 48_000,
-                            channels == 1 ? settings.AudioKbps / 2 : settings.AudioKbps,
-                            VideoPlan.SecondsOf(times.Start - originTicks),
-                            VideoPlan.SecondsOf(times.End - originTicks)
-                        )
-                        {
-                            SourceChannels = stream.Channels ?? 0,
-                        };
-                    }
-                ),
-        ];
+        return [.. tracks.OrderBy(track => track != preferred).Select(Track)];
+
+        StreamTimes? TimesOf(AudioStream stream) => source.Index.Streams.GetValueOrDefault(source.IndexOf(stream.Index));
+
+        AudioTrackPlan Track(List<AudioStream> streams, int i)
+        {
+            var read = source.Probe.AudioStreams.First(stream => stream.Index == source.IndexOf(streams[0].Index));
+            var channels = streams is [{ Channels: 1 }] ? 1 : 2;
+            return new(
+                read.Index,
+                $"audio-{i + 1}",
+                LanguageOf(streams[0]),
+                LabelOf(streams[0], i + 1, labels),
+                streams == preferred,
+                channels,
+                RateOf(read),
+                channels == 1 ? settings.AudioKbps / 2 : settings.AudioKbps,
+                VideoPlan.SecondsOf(streams.Min(stream => TimesOf(stream)!.Start) - originTicks),
+                VideoPlan.SecondsOf(streams.Max(stream => TimesOf(stream)!.End) - originTicks)
+            )
+            {
+                SourceChannels = read.Channels ?? 0,
+                Mix = AudioSources.MixOf(read),
+                Parts =
+                    streams.Count == 1
+                        ? null
+                        : [.. streams.Select(part => new AudioInput(source.IndexOf(part.Index), AudioSources.SpeakerOf(part)))],
+            };
+        }
     }
+
+    public static int RateOf(AudioStream stream) => stream.SampleRateHz is 44_100 or 22_050 or 11_025 ? 44_100 : 48_000;
 
     private static string? Tag(AudioStream stream, string name) => stream.Tags?.FirstOrDefault(tag => tag.Key == name).Value;
 

@@ -12,7 +12,7 @@ public static class ContentSniffer
     public const int HeadBytes = 4096;
 
     /// <summary>The index of 12 hours at 120 pictures a second has a third of this size.</summary>
-    private const long MaxIndexBytes = 256L << 20;
+    internal const long MaxIndexBytes = 256L << 20;
 
     /// <summary>First boxes of MP4 and QuickTime files. Demuxers recognize these files even without <c>ftyp</c>.</summary>
     private static readonly HashSet<string> _firstBoxes =

@@ -87,6 +87,7 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
             || plan.Video!.Segments.Any(segment => segment.BeginsAgain)
             || plan.Video.Picture
                 is not { Interlaced: false, DropRepeated: false, ChangesSize: false, HasStrays: false, Conversion: ColourConversion.None }
+            || plan.Video.Picture is not { Crop: null, Orientation: null, Grid: null }
             || _frames != frames.Count
             || _keys.Count == 0
             || _keys[0].Frames != 0
@@ -159,7 +160,7 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
     private bool IsSoundAligned(MediaPlan plan, FrameTimes frames) =>
         audio is null
             ? plan.Audio.Count == 0
-            : plan.Audio is [var track]
+            : plan.Audio is [{ Parts: null } track]
                 && track.StreamIndex == audio.Index
                 && Math.Abs(track.StartSeconds) <= MediaPlanner.PrimingSeconds
                 && Math.Abs(track.EndSeconds - VideoPlan.SecondsOf(frames.End - plan.OriginTicks)) <= 1;

@@ -7,6 +7,7 @@ namespace VideoPlatform.Media.Planning;
 internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Strays = 0)
 {
     private const int Second = VideoPlan.Timescale;
+    private const double MaxRate = 60;
 
     /// <summary>Distances jitter by one millisecond in containers that count milliseconds.</summary>
     private const int JitterTicks = 2 * Second / 1000;
@@ -56,7 +57,8 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
             var after => KeyFrames[~after - 1],
         };
 
-    public static FrameTimes? From(StreamTimes times)
+    /// <param name="declaredSeconds">Where the container says that it ends.</param>
+    public static FrameTimes? From(StreamTimes times, double declaredSeconds)
     {
         if (times.Count == 0)
         {
@@ -77,10 +79,10 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
         var typical = Typical(distinct);
         var last = times.DurationAt(sorted[^1]);
 
-        // A last frame without a duration, or with one that only fills up the container's, lasts as long as a typical frame.
+        // A screen recording holds its last frame. So long a duration counts as far as the container confirms it.
         if (last <= 0 || last > Math.Max(10 * typical, Second))
         {
-            last = typical;
+            last = Math.Max(typical, Math.Min(last, (long)(declaredSeconds * Second) - distinct[^1]));
         }
         return new FrameTimes(distinct, distinct[^1] + last, sorted.Length - distinct.Length, times.Strays + heaped);
     }
@@ -107,6 +109,23 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
             .ToHashSet();
         return again.Count == 0 ? shown : shown with { Ticks = [.. shown.Ticks.Concat(again).Order()], Again = again };
     }
+
+    /// <summary>Returns the grid that limits the rate, or <see langword="null"/> if it is low enough.</summary>
+    public FrameGrid? Grid()
+    {
+        var rate = Rate();
+        if (rate <= MaxRate)
+        {
+            return null;
+        }
+        // Every second or third frame moves evenly, unless that leaves too few. The lines lie between frames, so jitter does not matter.
+        var even = rate / Math.Ceiling((rate / MaxRate) - 0.01);
+        var distance = (long)(Second / rate);
+        return new(Ticks[0] - (distance / 2), Math.Round(Second / (even is >= 45 and <= MaxRate ? even : MaxRate), 3), distance);
+    }
+
+    public FrameTimes On(FrameGrid? grid) =>
+        grid is null ? this : this with { Ticks = [.. Ticks.DistinctBy(time => Math.Floor((time - grid.Start) / grid.Step))] };
 
     /// <summary>Largest distance between two frames, or from the last one to the end.</summary>
     public long MaxGap => Gaps([.. Ticks, End]).Max();

@@ -1,40 +1,30 @@
 using FFMpegCore;
+using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Ffmpeg;
 
 namespace VideoPlatform.Media.Planning;
 
+/// <param name="Streams">The original's index of each stream.</param>
+/// <param name="Damaged">The audio streams among them that could not be decoded completely.</param>
+internal sealed record NormalizedSource(MediaFile File, List<int> Streams, IReadOnlyList<int> Damaged);
+
 /// <summary>
 /// Remuxes a source whose container has no exact index into Matroska by stream copy. When chunks were read from the middle of MPEG-TS, AVI
-/// and FLV files, frames were lost or doubled (measured with ffmpeg 5.1). Matroska does not have this problem.
+/// and FLV files, frames were lost or doubled (measured with ffmpeg 5.1). Matroska does not have this problem. Audio is decoded, because
+/// Matroska describes a track only once.
 /// </summary>
 internal sealed class Normalizer(FfmpegRunner ffmpeg, MediaSettings settings)
 {
     public const string FileName = "normalized.mkv";
 
-    /// <summary>Codecs that are copied into Matroska. Others are converted to FLAC, which is lossless.</summary>
-    private static readonly HashSet<string> _copiedAudio =
-    [
-        "aac",
-        "ac3",
-        "eac3",
-        "dts",
-        "mp2",
-        "mp3",
-        "opus",
-        "vorbis",
-        "flac",
-        "alac",
-        "truehd",
-        "pcm_s16le",
-        "pcm_s24le",
-        "pcm_u8",
-        "wmav2",
-    ];
-
     /// <summary>Raises the gap, in seconds, that ffmpeg takes for a clock change.</summary>
     private static readonly string[] _trustsTimes = ["-dts_delta_threshold", "1000000"];
 
-    public static bool IsNeeded(IMediaAnalysis probe) => probe.Demuxer is not ("mov" or "matroska") && probe.Video is not null;
+    /// <summary>Audio alone is read from its beginning, so it needs no index: only timestamps that never restart.</summary>
+    public static bool IsNeeded(IMediaAnalysis probe, SourceHeader header) =>
+        probe.VideoTracks.Any()
+            ? probe.Video is not null && (header.IsRetimed || probe.Demuxer is not ("mov" or "matroska"))
+            : header.IsRetimed || probe.Demuxer is "ogg" or "mpegts" or "mpeg" or "flv" or "aac";
 
     /// <summary>Timestamps of broadcasts can restart within a file. The duration is known only after ffmpeg has joined them.</summary>
     public static bool JoinsTimes(IMediaAnalysis probe) => probe.Demuxer is "mpegts" or "mpeg";
@@ -43,81 +33,101 @@ internal sealed class Normalizer(FfmpegRunner ffmpeg, MediaSettings settings)
     public static bool MayLackTimes(IMediaAnalysis probe) => probe is { Demuxer: "avi", Video.CodecName: "h264" or "hevc" };
 
     /// <param name="lacksTimes">Whether to decode the pictures and encode them again, at a higher quality than any rendition.</param>
-    public async Task<MediaFile> RemuxAsync(
+    public async Task<NormalizedSource> RemuxAsync(
         string path,
         IMediaAnalysis probe,
+        SourceHeader header,
         bool lacksTimes,
         string workDir,
         string scratchDir,
         CancellationToken ct
     )
     {
-        var scan = probe.Demuxer == "mpegts" ? await TransportStreamScan.ReadAsync(path, ct) : new();
+        var scan =
+            probe.Demuxer == "mpegts" ? await TransportStreamScan.ReadAsync(path, ct) : new(ChangesSampleRate: probe.Demuxer == "aac");
+        var audio = AudioSources.Tracks(probe.Audio).Take(settings.MaxAudioTracks).SelectMany(track => track).ToList();
         var progress = new FfmpegProgress("out_time_us", probe.DurationSeconds * 1e6, 0, null);
-        await ffmpeg.RunAsync(
-            FfmpegCommand.Of(settings, Arguments(path, probe, lacksTimes, scan, settings.MaxAudioTracks), workDir, path) with
-            {
-                OnLine = progress.Accept,
-            },
-            ct
+        var command = FfmpegCommand.Of(settings, Arguments(path, probe, header, lacksTimes, scan, audio), workDir, path);
+        var messages = await ffmpeg.RunAsync(command with { OnLine = progress.Accept }, ct);
+        var (written, target) = (Path.Combine(workDir, FileName), Path.Combine(scratchDir, FileName));
+        if (HasAspectInFrames(probe))
+        {
+            await MatroskaHeader.CopyWithoutAspectAsync(written, target, ct);
+            File.Delete(written);
+        }
+        else
+        {
+            File.Move(written, target, overwrite: true);
+        }
+
+        var streams = audio.ConvertAll(stream => stream.Index);
+        return new(
+            await MediaFile.DescribeAsync(scratchDir, FileName, "video/x-matroska", ct),
+            probe.Video is { } video ? [video.Index, .. streams] : streams,
+            // The Ogg demuxer stops at a chained stream that it cannot continue.
+            streams.FindAll(stream =>
+                FfmpegFailures.ReportsDamagedAudio(messages, stream) || messages.Contains("[ogg @") || messages.Contains("[in#0/ogg @")
+            )
         );
-        File.Move(Path.Combine(workDir, FileName), Path.Combine(scratchDir, FileName), overwrite: true);
-        return await MediaFile.DescribeAsync(scratchDir, FileName, "video/x-matroska", ct);
     }
 
-    /// <summary>
-    /// Broadcasts can change their channels and sample rate within a track, but Matroska describes a track only once. A copy would continue
-    /// at a wrong pitch, and every later filter would restart. A decoded track keeps its first channels and rate.
-    /// </summary>
-    /// <param name="fillsGaps">
-    /// Gaps become silence here, to the sample. FLAC collects 96 ms in a frame, so a gap within a frame would move the sound before it.
-    /// </param>
-    private static IEnumerable<string> Audio(AudioStream stream, int number, bool mayChange, bool fillsGaps) =>
-        mayChange
-            ?
-            [
-                .. fillsGaps ? [$"-filter:a:{number}", "aresample=async=1:min_hard_comp=0.01"] : Array.Empty<string>(),
-                $"-c:a:{number}",
-                "flac",
-                $"-ac:a:{number}",
-                stream.Channels == 1 ? "1" : "2",
-                $"-ar:a:{number}",
-                $"{(stream.SampleRateHz is > 0 and <= 48_000 ? stream.SampleRateHz : 48_000)}",
-            ]
-            : [$"-c:a:{number}", _copiedAudio.Contains(stream.CodecName!) ? "copy" : "flac"];
+    /// <summary>These containers declare no aspect, and a broadcast changes it between programmes.</summary>
+    private static bool HasAspectInFrames(IMediaAnalysis probe) => probe is { Video: not null, Demuxer: "mpegts" or "mpeg" or "flv" };
 
-    private static IEnumerable<string> Picture(VideoStream video, bool lacksTimes) =>
-        lacksTimes ? ["-c:v", "libx264", "-preset", "ultrafast", "-crf", "10", "-vf", "setpts=PTS-STARTPTS", "-fps_mode", "passthrough"]
-        : video.CodecName == "rawvideo" ? ["-c:v", "ffv1", "-level", "3"] // Matroska has no raw RGB; FFV1 is lossless
-        : ["-c:v", "copy"];
+    private static string[] Picture(IMediaAnalysis probe, VideoStream video, string? retiming)
+    {
+        const string Timed = "-fps_mode passthrough -enc_time_base:v 1/90000";
+        var codec = video.CodecName switch
+        {
+            _ when retiming is not null =>
+                $"libx264 -preset ultrafast -crf 10 {Timed} -vf {retiming}{(video.IsInterlaced ? " -flags:v +ildct" : "")}",
+            "gif" => $"ffv1 {Timed}",
+            // Matroska has no raw RGB; FFV1 is lossless. The fourth byte of a Windows bitmap is padding, not alpha.
+            "rawvideo" => $"ffv1 -level 3{(video.PixelFormat == "bgra" ? " -pix_fmt bgr0" : "")}",
+            // Packed B-frames (two frames in a packet, then an empty one) are common in old AVI files.
+            "mpeg4" => "copy -bsf:v mpeg4_unpack_bframes",
+            _ => "copy",
+        };
+        // Any unusual aspect makes the muxer write the element that is changed afterwards.
+        return $"-map 0:{video.Index} -c:v {codec}{(HasAspectInFrames(probe) ? " -aspect 97 -write_crc32 0" : "")}".Split(' ');
+    }
 
     private static IReadOnlyList<string> Arguments(
         string path,
         IMediaAnalysis probe,
+        SourceHeader header,
         bool lacksTimes,
         TransportStreamScan scan,
-        int maxAudioTracks
+        List<AudioStream> audio
     )
     {
-        var video = probe.Video!;
-        var audio = probe.Audio.Take(maxAudioTracks).ToList();
-        var mayChange = probe.Demuxer is "mpegts" or "mpeg" or "flv";
-        var fillsGaps = probe.Demuxer == "mpegts" && !scan.HasLongGap;
+        IReadOnlyList<Edit> EditsOf(MediaStream stream) => header.Tracks.GetValueOrDefault(stream.Index)?.Edits ?? [];
+
+        string FiltersOf(AudioStream stream) =>
+            AudioFilters.Mix(AudioSources.MixOf(stream), stream.Channels ?? 0)
+            + (header.IsRetimed ? $"{SpeedFilters.Audio(EditsOf(stream))}," : "")
+            // A broadcast's times are exact, so its gaps become silence to the sample.
+            + (probe.Demuxer == "mpegts" && !scan.HasLongGap ? "aresample=async=1:min_hard_comp=0.01," : "");
+
+        string? RetimingOf(VideoStream video) =>
+            lacksTimes ? "setpts=PTS-STARTPTS"
+            : header.IsRetimed ? SpeedFilters.Video(EditsOf(video))
+            : null;
+
         return
         [
             .. FfmpegArguments.Quiet,
             .. FfmpegArguments.Input(probe.Demuxer),
             .. scan.HasLongGap ? _trustsTimes : [],
+            .. header.IsRetimed ? (string[])["-copyts", "-ignore_editlist", "1"] : [],
             // With nofillin, frames without a time get theirs from the decoder, which knows their sample rate.
             .. lacksTimes ? [] : (string[])["-fflags", scan.ChangesSampleRate ? "+genpts+nofillin" : "+genpts"],
             "-i",
             FfmpegArguments.FileUrl(path),
-            "-map",
-            $"0:{video.Index}",
-            .. Picture(video, lacksTimes),
-            .. audio.SelectMany((stream, i) => (string[])["-map", $"0:{stream.Index}", .. Audio(stream, i, mayChange, fillsGaps)]),
-            // Packed B-frames (two frames in a packet, then an empty one) are common in old AVI files.
-            .. video.CodecName == "mpeg4" ? ["-bsf:v", "mpeg4_unpack_bframes"] : Array.Empty<string>(),
+            .. probe.Video is { } main ? Picture(probe, main, RetimingOf(main)) : [],
+            .. audio.SelectMany(
+                (each, i) => AudioFilters.Steady(each.Index, i, FiltersOf(each), each.Channels ?? 0, AudioPlanner.RateOf(each))
+            ),
             "-sn",
             "-dn",
             "-map_chapters",

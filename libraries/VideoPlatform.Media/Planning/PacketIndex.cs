@@ -97,7 +97,7 @@ internal static class PacketIndex
             ct
         );
         frames.Complete();
-        return new SourceIndex(FrameTimes.From(frames), streams);
+        return new SourceIndex(FrameTimes.From(frames, probe.EndSeconds), streams);
     }
 }
 
@@ -112,7 +112,7 @@ internal sealed record SourceIndex(FrameTimes? Frames, IReadOnlyDictionary<int, 
         // An MP4 has an index of all frames. After a frame that it wrongly calls a key frame, the H.264 decoder leaves frames out, which is
         // noticed. The HEVC decoder shows damaged ones.
         var seeksExactly = probe is { Demuxer: "mov", Video.CodecName: "h264" };
-        var found = FrameTimes.From(streams[probe.Video!.Index]);
+        var found = FrameTimes.From(streams[probe.Video!.Index], probe.EndSeconds);
         return new(
             seeksExactly && found is { Repeated: 0, Strays: 0 } ? found with { KeyFrames = [.. keyFrames.Order()] } : found,
             streams

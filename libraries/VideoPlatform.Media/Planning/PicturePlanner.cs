@@ -9,34 +9,68 @@ internal static class PicturePlanner
 {
     private static readonly OutputColours _bt709 = new("bt709", "bt709", "bt709");
 
-    /// <param name="samples"><see langword="null"/> for a live broadcast, which has only declared properties.</param>
-    public static PictureFormat Plan(VideoStream video, PictureSamples? samples = null, FrameTimes? frames = null)
+    /// <summary>Plans from declared properties alone, as for a live broadcast.</summary>
+    public static PictureFormat Plan(VideoStream video) =>
+        Plan(video, GeometryPlanner.SizeOf(video, null), video.ClockwiseRotation is 90 or 270);
+
+    public static PictureFormat Plan(IMediaAnalysis probe, PictureSamples samples, FrameTimes frames)
     {
-        var size = samples?.Largest ?? new(video.Size.Width, video.Size.Height, AspectOf(video));
+        var (video, raw) = (probe.Video!, probe.RawOf(probe.Video!));
+        var crop = GeometryPlanner.CropOf(probe);
+        var orientation = GeometryPlanner.OrientationOf(raw.Side("displaymatrix") ?? samples.Matrices.ElementAtOrDefault(0));
+        var picture = Plan(video, samples.Largest ?? GeometryPlanner.SizeOf(video, crop), orientation?.Transposes == true);
+        return picture with
+        {
+            Interlaced = picture.Interlaced || samples.IsInterlaced,
+            IsPartlyInterlaced = samples is { IsInterlaced: true, IsProgressive: true },
+            DropRepeated = frames.Repeated > 0,
+            ChangesSize = samples.Largest is not null,
+            ChangesAspect = samples.ChangesAspect,
+            HasStrays = frames.Strays > 0,
+            Crop = samples.Largest is null ? crop : null,
+            Orientation = orientation,
+            Grid = frames.Grid(),
+            PeakNits = picture.Conversion is ColourConversion.Pq or ColourConversion.Hlg
+                ? PeakOf(samples.Peaks.Content, raw.Side("max_content"), samples.Peaks.Display, raw.Side("max_luminance"))
+                : null,
+        };
+    }
+
+    private static PictureFormat Plan(VideoStream video, PictureSize size, bool isTransposed)
+    {
         var (width, height) = (Math.Max(1, (int)Math.Round(size.Width * Math.Clamp(size.Aspect, 0.1, 10))), size.Height);
-        if (video.ClockwiseRotation is 90 or 270)
+        if (isTransposed)
         {
             (width, height) = (height, width);
         }
         var conversion = ConversionOf(video);
-        return new PictureFormat(
-            width,
-            height,
-            video.IsInterlaced || samples?.IsInterlaced == true,
-            frames?.Repeated > 0,
-            conversion,
-            ColoursOf(video, conversion)
-        )
+        return new PictureFormat(width, height, video.IsInterlaced, DropRepeated: false, conversion, ColoursOf(video, conversion))
         {
             IsFullRange = IsFullRange(video),
-            IsPartlyInterlaced = samples is { IsInterlaced: true, IsProgressive: true },
-            ChangesSize = samples?.Largest is not null,
-            HasStrays = frames?.Strays > 0,
+            HasAlpha = GeometryPlanner.HasAlpha(video),
+            Decoder = GeometryPlanner.AlphaDecoderOf(video),
+            Matrix = KeepsMatrix(conversion) ? null : MatrixOf(video),
         };
     }
 
-    private static double AspectOf(VideoStream video) =>
-        video.SampleAspectRatio is (> 0, > 0) and var (across, down) ? (double)across / down : 1;
+    /// <summary>Returns the first peak that HDR can have. Files declare 0 for unknown, and values in the wrong unit.</summary>
+    private static double PeakOf(params string?[] declared) =>
+        declared
+            .Select(text => $"{text}/1".Split('/'))
+            .Select(parts => double.TryParse(parts[0], out var value) && double.TryParse(parts[1], out var unit) ? value / unit : 0)
+            .FirstOrDefault(nits => nits is >= 100 and <= 10_000, 1000);
+
+    private static string? MatrixOf(VideoStream video) =>
+        video.ColorSpace switch
+        {
+            "bt709" or "smpte240m" or "fcc" => video.ColorSpace,
+            "smpte170m" or "bt470bg" => "bt601",
+            "bt2020nc" or "bt2020c" => "bt2020",
+            _ => null,
+        };
+
+    private static bool KeepsMatrix(ColourConversion conversion) =>
+        conversion is ColourConversion.None or ColourConversion.FullRange or ColourConversion.LimitedGray;
 
     private static bool IsFullRange(VideoStream video) =>
         video.ColorRange == "pc" || video.PixelFormat?.StartsWith("yuvj", StringComparison.Ordinal) == true;
@@ -46,13 +80,15 @@ internal static class PicturePlanner
         {
             { ColorTransfer: "smpte2084" } => ColourConversion.Pq,
             { ColorTransfer: "arib-std-b67" } => ColourConversion.Hlg,
-            { ColorSpace: "bt2020nc" or "bt2020c" } => ColourConversion.WideGamut,
+            { ColorPrimaries: "smpte432" or "smpte431" } => ColourConversion.DisplayP3,
+            { ColorPrimaries: "bt2020" } or { ColorSpace: "bt2020nc" or "bt2020c", ColorPrimaries: not "bt709" } =>
+                ColourConversion.WideGamut,
             { PixelFormat: { } format }
                 when format.Contains("rgb")
                     || format.Contains("bgr")
                     || format.StartsWith("gbr", StringComparison.Ordinal)
                     || format == "pal8" => ColourConversion.Rgb,
-            { ColorPrimaries: "smpte432" or "smpte431" } => ColourConversion.DisplayP3,
+            { ColorSpace: "smpte240m" or "fcc" or "bt2020nc" or "bt2020c" } => ColourConversion.OtherMatrix,
             _ when IsFullRange(video) => ColourConversion.FullRange,
             { PixelFormat: { } format } when format.StartsWith("gray", StringComparison.Ordinal) => ColourConversion.LimitedGray,
             _ => ColourConversion.None,
@@ -60,13 +96,17 @@ internal static class PicturePlanner
 
     private static OutputColours ColoursOf(VideoStream video, ColourConversion conversion)
     {
-        if (conversion is not (ColourConversion.None or ColourConversion.FullRange or ColourConversion.LimitedGray))
+        if (!KeepsMatrix(conversion))
         {
             return _bt709;
         }
 
-        // By convention, untagged video is BT.709 if it is HD, and BT.601 if it is smaller.
-        var assumed = Math.Min(video.Size.Width, video.Size.Height) >= 720 ? _bt709 : new OutputColours("smpte170m", "smpte170m", "bt709");
+        // By convention, untagged video is BT.709 if it is HD, and BT.601 if it is smaller. A wide film has HD's width only.
+        var (width, height) = video.Size;
+        var assumed =
+            Math.Min(width, height) >= 720 || Math.Max(width, height) >= 1280
+                ? _bt709
+                : new OutputColours("smpte170m", "smpte170m", "bt709");
         return new OutputColours(
             video.ColorSpace is "bt709" or "smpte170m" or "bt470bg" ? video.ColorSpace : assumed.Matrix,
             video.ColorPrimaries is "bt709" or "smpte170m" or "bt470bg" ? video.ColorPrimaries : assumed.Primaries,

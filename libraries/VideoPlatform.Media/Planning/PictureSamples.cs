@@ -21,9 +21,24 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
     private const int FirstPackets = 100;
 
     private const double MinPart = 0.1;
+    private const int MaxFields = 20_000;
+
+    private const string Entries =
+        "stream=has_b_frames:frame=width,height,sample_aspect_ratio,interlaced_frame:"
+        + "frame_side_data=side_data_type,displaymatrix,max_luminance,max_content";
 
     /// <summary>Whether the decoder reported an error at any point.</summary>
     public bool HasErrors { get; private init; }
+
+    public bool ChangesAspect { get; private init; }
+
+    public bool HasCaptions { get; private init; }
+
+    /// <summary>The different display matrices that frames carry, as ffprobe prints them.</summary>
+    public IReadOnlyList<string> Matrices { get; private init; } = [];
+
+    /// <summary>The content's and the mastering display's peak in cd/m², as ffprobe prints them.</summary>
+    public (string? Content, string? Display) Peaks { get; private init; }
 
     /// <summary>Returns the times of the points, in seconds. Reading starts at the key frame before each.</summary>
     public static IEnumerable<double> Starts(double first, double duration)
@@ -33,19 +48,20 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
     }
 
     /// <exception cref="MediaUnusableException">No picture can be decoded.</exception>
-    public static Task<PictureSamples> ReadAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct) =>
-        ReadAsync(prober, path, probe.Demuxer, probe.Video!.Index, Starts(probe.StartSeconds, probe.DurationSeconds), ct);
+    public static async Task<PictureSamples> ReadAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct) =>
+        await ReadAsync(prober, path, probe.Demuxer, probe.Video!.Index, Starts(probe.StartSeconds, probe.DurationSeconds), ct)
+        ?? throw probe.Undecodable();
 
     /// <summary>Fetches and reads the pictures that an index points to. This needs no probe, so it can run beside one.</summary>
-    /// <exception cref="MediaUnusableException">No picture can be decoded.</exception>
-    public static async Task<PictureSamples> ReadAsync(SourceProbe prober, SourceFile source, Mp4Index index, CancellationToken ct)
+    /// <returns><see langword="null"/> if no frame can be decoded.</returns>
+    public static async Task<PictureSamples?> ReadAsync(SourceProbe prober, SourceFile source, Mp4Index index, CancellationToken ct)
     {
         var starts = index.SampleStarts();
         await source.FetchAsync(index.RangesAt(starts, Packets), ct);
         return await ReadAsync(prober, source.Path, "mov", index.VideoStream, starts, ct);
     }
 
-    private static async Task<PictureSamples> ReadAsync(
+    private static async Task<PictureSamples?> ReadAsync(
         SourceProbe prober,
         string path,
         string demuxer,
@@ -55,7 +71,7 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
     )
     {
         List<(PictureSize Size, bool IsInterlaced)> frames = [];
-        var isReordered = false;
+        List<(string Name, string Value)> seen = [];
         var messages = await ReadIntervalsAsync(string.Join(',', starts.Select(start => $"{start:0.###}%+#{Packets}")));
         if (frames.Count == 0)
         {
@@ -63,48 +79,49 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
         }
         if (frames.Count == 0)
         {
-            throw new MediaUnusableException("The file is damaged: none of its pictures can be decoded.");
+            return null;
         }
+        var values = seen.Distinct().ToLookup(field => field.Name, field => field.Value);
         var sizes = frames.GroupBy(frame => frame.Size).ToList();
         return new(
             sizes.Count == 1
                 ? null
-                : sizes.MaxBy(size => (size.Count() >= MinPart * frames.Count, (long)size.Key.Width * size.Key.Height))!.Key,
+                : sizes.MaxBy(size => (size.Count() >= MinPart * frames.Count, size.Key.Aspect * size.Key.Width * size.Key.Height))!.Key,
             frames.Exists(frame => frame.IsInterlaced),
             frames.Exists(frame => !frame.IsInterlaced),
-            isReordered
+            values["has_b_frames"].Any(kept => kept != "0")
         )
         {
             HasErrors = messages.Length > 0,
+            ChangesAspect = sizes.DistinctBy(size => size.Key.Aspect).Skip(1).Any(),
+            HasCaptions = values["side_data_type"].Any(type => type.Contains("Closed Captions")),
+            Matrices = [.. values["displaymatrix"]],
+            Peaks = (values["max_content"].FirstOrDefault(), values["max_luminance"].FirstOrDefault()),
         };
 
         Task<string> ReadIntervalsAsync(string intervals) =>
             prober.ReadAsync(
                 path,
                 demuxer,
-                [
-                    "-select_streams",
-                    $"{stream}",
-                    "-read_intervals",
-                    intervals,
-                    "-show_entries",
-                    "stream=has_b_frames:frame=width,height,sample_aspect_ratio,interlaced_frame",
-                ],
-                fields =>
-                {
-                    // A line for each picture: WIDTH,HEIGHT,ASPECT,INTERLACED and possibly side data. The last line is the stream's
-                    // has_b_frames.
-                    if (fields is [var reordered])
-                    {
-                        isReordered |= int.TryParse(reordered, out var kept) && kept > 0;
-                    }
-                    else if (fields.Length >= 4 && int.TryParse(fields[0], out var width) && int.TryParse(fields[1], out var height))
-                    {
-                        frames.Add((new(width, height, AspectOf(fields[2])), fields[3] == "1"));
-                    }
-                },
+                $"-select_streams {stream} -read_intervals {intervals} -show_entries {Entries} -of compact=item_sep=,".Split(' '),
+                Add,
                 ct
             );
+
+        void Add(string[] fields)
+        {
+            // Newer versions put the side data's type and a colon before a name.
+            var line = fields.Select(field => field.Split('=', 2)).Select(pair => (pair[0].Split(':')[^1], pair[^1])).ToList();
+            seen.AddRange(line.Take(MaxFields - seen.Count));
+            if (
+                line is [_, ("width", var across), ("height", var down), (_, var aspect), (_, var interlaced), ..]
+                && int.TryParse(across, out var width)
+                && int.TryParse(down, out var height)
+            )
+            {
+                frames.Add((new(width, height, AspectOf(aspect)), interlaced == "1"));
+            }
+        }
     }
 
     private static double AspectOf(string text) =>

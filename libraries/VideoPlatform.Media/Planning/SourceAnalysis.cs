@@ -16,6 +16,8 @@ internal static class SourceAnalysis
         /// <summary>The first timestamp, which can be negative. FFMpegCore's own property is 0 in that case.</summary>
         public double StartSeconds => Seconds(source.Raw.Format.StartTime);
 
+        public double EndSeconds => Math.Max(0, source.StartSeconds) + source.DurationSeconds;
+
         /// <summary>
         /// The main video stream, never a cover image: the default stream, then the longest, then the largest. A preview can come before
         /// the film.
@@ -24,7 +26,7 @@ internal static class SourceAnalysis
             source
                 .VideoTracks.Where(stream => stream is { CodecName: not null, Width: > 0, Height: > 0 })
                 .OrderByDescending(stream => stream.Disposition?.GetValueOrDefault("default") == true)
-                .ThenByDescending(stream => Math.Round(Seconds(source.Raw.Streams.First(raw => raw.Index == stream.Index).Duration)))
+                .ThenByDescending(stream => Math.Round(source.RawOf(stream).Seconds))
                 .ThenByDescending(stream => (long)stream.Width! * stream.Height!)
                 .ThenBy(stream => stream.Index)
                 .FirstOrDefault();
@@ -33,7 +35,26 @@ internal static class SourceAnalysis
         public IEnumerable<VideoStream> VideoTracks =>
             source.VideoStreams.Where(stream => stream.Disposition?.GetValueOrDefault("attached_pic") != true);
 
-        public IEnumerable<AudioStream> Audio => source.AudioStreams.Where(stream => stream is { CodecName: not null, Channels: > 0 });
+        public VideoStream? Cover => source.VideoStreams.Except(source.VideoTracks).FirstOrDefault();
+
+        /// <summary>The audio streams that can be decoded. Only a decoder tells the sample format.</summary>
+        public IEnumerable<AudioStream> Audio =>
+            source.AudioStreams.Where(stream =>
+                stream is { CodecName: not null, Channels: > 0 } && source.RawOf(stream).ExtensionData.ContainsKey("sample_fmt")
+            );
+
+        public FFProbeStream RawOf(MediaStream stream) => source.Raw.Streams.First(raw => raw.Index == stream.Index);
+
+        /// <summary>Returns the refusal of a source whose video gives no frames.</summary>
+        public MediaUnusableException Undecodable(SourceHeader? header = null)
+        {
+            var stream = source.RawOf(source.Video ?? source.VideoTracks.First());
+            var codec =
+                stream.CodecName is null && header?.Tracks.GetValueOrDefault(stream.Index) is { } track
+                    ? StreamProperties.Printable(track.Codec)
+                    : stream.CodecLabel;
+            return new($"The file's video cannot be decoded: it is damaged, or its codec, {codec}, is not supported.");
+        }
     }
 
     private static double Seconds(string? text) => double.TryParse(text, out var seconds) ? seconds : 0;
@@ -50,4 +71,30 @@ internal static class PictureProperties
         /// <summary>Clockwise rotation in degrees, a multiple of 90. ffprobe counts counter-clockwise.</summary>
         public int ClockwiseRotation => (((int)Math.Round(-video.Rotation / 90.0) % 4) + 4) % 4 * 90;
     }
+}
+
+internal static class StreamProperties
+{
+    extension(FFProbeStream stream)
+    {
+        public double Seconds => double.TryParse(stream.Duration, out var seconds) ? seconds : 0;
+
+        /// <summary>The codec for messages: ffmpeg's name and the container's tag, as far as they are known.</summary>
+        public string CodecLabel =>
+            string.Join(
+                '/',
+                new[] { stream.CodecName, stream.CodecTagString }
+                    .Where(name => name?.Contains('[') == false)
+                    .Select(Printable!)
+                    .Distinct()
+                    .DefaultIfEmpty("unknown")
+            );
+
+        /// <summary>Returns a field of the side data. <see cref="SourceProbe.Entries"/> must list it.</summary>
+        public string? Side(string name) =>
+            stream.SideData?.Select(data => data.GetValueOrDefault(name)?.ToString()).FirstOrDefault(value => value is not null);
+    }
+
+    public static string Printable(string name) =>
+        string.Concat(name.Where(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '/' or '-').Take(32));
 }

@@ -28,8 +28,10 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
         "-show_entries",
         "format=format_name,probe_score,duration,start_time:"
             + "stream=index,duration,codec_type,codec_name,profile,pix_fmt,width,height,sample_aspect_ratio,field_order,color_range,"
-            + "color_space,color_transfer,color_primaries,time_base,r_frame_rate,avg_frame_rate,channels,sample_rate:"
-            + "stream_disposition=default,attached_pic:stream_tags=language,title:stream_side_data=side_data_type,rotation",
+            + "color_space,color_transfer,color_primaries,time_base,r_frame_rate,avg_frame_rate,channels,sample_rate,"
+            + "sample_fmt,channel_layout,codec_tag_string:chapter=id:stream_disposition=default,attached_pic:"
+            + "stream_tags=language,title,alpha_mode:stream_side_data=side_data_type,rotation,displaymatrix,projection,type,dv_profile,"
+            + "crop_top,crop_bottom,crop_left,crop_right,max_luminance,max_content",
     ];
 
     /// <summary>Probes a file as it was uploaded, and checks that it can become a video.</summary>
@@ -87,9 +89,7 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
                     "-v",
                     "error",
                     .. FfmpegArguments.Input(demuxer),
-                    .. arguments,
-                    "-of",
-                    "csv=p=0",
+                    .. arguments.Contains("-of") ? arguments : [.. arguments, "-of", "csv=p=0"],
                     FfmpegArguments.FileUrl(path),
                 ],
                 workDir,
@@ -176,7 +176,12 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
         }
         if (video is null && (!probe.Audio.Any() || probe.Format.ProbeScore <= MinAudioScore))
         {
-            throw new MediaUnusableException("Not a video: the file has no picture and no sound.");
+            throw probe.VideoTracks.Any() ? probe.Undecodable()
+            : probe.Format.ProbeScore > MinAudioScore && probe.AudioStreams is [var audio, ..]
+                ? new(
+                    $"The file's audio cannot be decoded: it is damaged, or its codec, {probe.RawOf(audio).CodecLabel}, is not supported."
+                )
+            : new MediaUnusableException("Not a video: the file has no picture and no sound.");
         }
         if (probe.DurationSeconds > settings.MaxDurationSeconds && !Normalizer.JoinsTimes(probe))
         {

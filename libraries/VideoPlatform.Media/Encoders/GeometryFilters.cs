@@ -1,0 +1,50 @@
+namespace VideoPlatform.Media.Encoders;
+
+/// <summary>Shapes frames, in this order: deinterlace, crop, turn, flatten alpha, fit. Ordinary video needs none of this.</summary>
+internal static class GeometryFilters
+{
+    public static IEnumerable<string> InputOptions(PictureFormat picture, int stream) =>
+        [
+            // Newer versions give every frame the aspect that they have probed. Unprobed H.264 reorders safely only if it is strict.
+            .. picture.ChangesAspect ? (string[])["-nofind_stream_info", "-strict", "strict"] : [],
+            // ffmpeg would turn frames before they are deinterlaced, and only those that carry a matrix.
+            .. picture.Orientation is null ? [] : (string[])["-noautorotate"],
+            .. picture.Decoder is null ? [] : (string[])[$"-c:{stream}", picture.Decoder],
+        ];
+
+    public static IEnumerable<string> Deinterlace(PictureFormat picture) =>
+        picture.Interlaced ? [$"bwdif=mode=send_frame:parity=auto:deint={(picture.IsPartlyInterlaced ? "interlaced" : "all")}"] : [];
+
+    public static IEnumerable<string> Upright(PictureFormat picture)
+    {
+        if (picture.Crop is { } crop)
+        {
+            // From 7.1, ffmpeg has cropped already. The filter then changes nothing, because it keeps its window within the frame.
+            yield return $"crop='min(iw,{crop.Width})':'min(ih,{crop.Height})':{crop.Left}:{crop.Top}";
+        }
+        if (picture.Orientation is { } orientation)
+        {
+            yield return orientation switch
+            {
+                (true, true, false) => "transpose=clock",
+                (true, false, true) => "transpose=cclock",
+                (true, true, true) => "transpose=clock_flip",
+                (true, false, false) => "transpose=cclock_flip",
+                (false, true, true) => "hflip,vflip",
+                (false, true, false) => "hflip",
+                _ => "vflip",
+            };
+        }
+        if (picture.HasAlpha)
+        {
+            yield return picture.Conversion is ColourConversion.Rgb
+                ? "format=gbrap,premultiply=inplace=1"
+                : "format=yuva444p,premultiply=inplace=1";
+        }
+    }
+
+    /// <summary>Scales frames of any shape into a rendition, between black bars. A new pixel aspect does not restart the filters.</summary>
+    public static string Fit(int width, int height) =>
+        $"scale='2*round(min({width},{height}*dar)/2)':'2*round(min({height},{width}/dar)/2)':flags=bicubic:eval=frame,"
+        + $"pad={width}:{height}:(ow-iw)/2:(oh-ih)/2:eval=frame";
+}
