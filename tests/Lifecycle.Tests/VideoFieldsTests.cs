@@ -99,6 +99,11 @@ public sealed class VideoFieldsTests(SharedStore shared) : IClassFixture<SharedS
         await _store.ExecuteAsync("update video_versions set summary = null where video_id = $1", id);
         Assert.Equal(video.GetRawText(), (await GetAsync(id)).GetRawText());
 
+        Assert.Empty(video.GetProperty("warnings").EnumerateArray());
+        const string Warnings = """[{"code":"chapters_left_out","message":"Left out."}]""";
+        await _store.ExecuteAsync("update video_versions set media = $2::jsonb where video_id = $1", id, $$"""{"warnings":{{Warnings}}}""");
+        Assert.Equal(Warnings, (await GetAsync(id)).GetProperty("warnings").GetRawText());
+
         async Task<ClaimedTask> PlannedAsync()
         {
             await _store.Get<TaskOutcomes>().CompletePlanAsync(await _store.ClaimAsync(), "{}", PlannedWork.Of(1, audio: false), Ct);

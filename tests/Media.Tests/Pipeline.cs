@@ -74,9 +74,9 @@ internal static class Pipeline
         var read = plan.Normalized?.PathIn(planScratch) ?? source;
 
         var files = new Dictionary<MediaFile, string>();
+        Register(files, plan.Files, planScratch);
         if (plan.Copied is { } copied)
         {
-            Register(files, [.. copied.Video.Files, .. copied.Audio?.Files ?? []], planScratch);
             return (plan, [copied.Video], copied.Audio, files);
         }
 

@@ -8,6 +8,7 @@ internal static class PlayableChecks
     public static async Task CheckAsync(string source, Published video)
     {
         video.AssertPassed();
+        Assert.Empty(video.Report.Warnings!);
         await HlsChecks.CheckAsync(source, await HlsVideo.OpenAsync(new(video.Master)));
         foreach (var track in video.Catalogue.Tracks)
         {
