@@ -29,7 +29,7 @@ internal static class StreamMetadata
             }
         }
 
-        // These two limit access, so every letter case counts. The keys that were sent stay.
+        // These two limit access, so every letter case counts, and the narrowest visibility. The keys that were sent stay.
         foreach (var (key, value) in normalized.ToList())
         {
             if (IsEntitlement(key))
@@ -39,7 +39,7 @@ internal static class StreamMetadata
             else if (
                 key.Equals(Visibility, StringComparison.OrdinalIgnoreCase)
                 && value.ToLowerInvariant() is ("private" or "unlisted" or "public") and var word
-                && normalized.GetValueOrDefault(Visibility) != "private"
+                && (normalized.GetValueOrDefault(Visibility), word) is not (("private", _) or ("unlisted", "public"))
             )
             {
                 normalized[Visibility] = word;
@@ -53,5 +53,5 @@ internal static class StreamMetadata
     public static IReadOnlyDictionary<string, string> WithoutEntitlement(IReadOnlyDictionary<string, string> metadata) =>
         metadata.Where(pair => !IsEntitlement(pair.Key)).ToDictionary();
 
-    private static bool IsEntitlement(string key) => key.Equals(Entitlement, StringComparison.OrdinalIgnoreCase);
+    public static bool IsEntitlement(string key) => key.Equals(Entitlement, StringComparison.OrdinalIgnoreCase);
 }

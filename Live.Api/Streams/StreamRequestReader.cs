@@ -166,7 +166,7 @@ internal sealed partial class StreamRequestReader(IngestUrls urls)
             else if (issues.ReadsText(member.Value, path, StreamMetadata.MaxValue, out var text))
             {
                 metadata.Add(member.Name, text);
-                if (member.Name.Trim() == StreamMetadata.Entitlement && string.IsNullOrWhiteSpace(text))
+                if (StreamMetadata.IsEntitlement(member.Name.Trim()) && string.IsNullOrWhiteSpace(text))
                 {
                     issues.Add($"{path} must not be blank. Omit it to make the stream public.");
                 }

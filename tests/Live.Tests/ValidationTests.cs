@@ -50,6 +50,7 @@ public sealed class ValidationTests(LiveFixture live) : IClassFixture<LiveFixtur
     [InlineData("metadata", "null", "metadata must be an object.")]
     [InlineData("metadata", "{\"entitlement\":\"  \"}", "metadata.entitlement must not be blank. Omit it to make the stream public.")]
     [InlineData("metadata", "{\" entitlement\":\"\"}", "metadata. entitlement must not be blank. Omit it to make the stream public.")]
+    [InlineData("metadata", "{\"Entitlement\":\"\"}", "metadata.Entitlement must not be blank. Omit it to make the stream public.")]
     [InlineData("metadata", "{\"a\":1}", "metadata.a must be a string.")]
     [InlineData("metadata", "{\"a\":\"x\\u0000\"}", "metadata.a must not contain control characters.")]
     [InlineData("extra", "1", "extra is not expected.")]
@@ -238,6 +239,7 @@ public sealed class ValidationTests(LiveFixture live) : IClassFixture<LiveFixtur
                     ["  "] = "nothing",
                     ["Entitlement"] = " gold ",
                     ["Visibility"] = "Unlisted",
+                    ["visibility"] = "public",
                 }
             )
         );
