@@ -40,7 +40,8 @@ public sealed class VideoIndex(LifecycleDatabase database)
             with kept as materialized (
                 select v.id, v.owner_id, v.updated_at, t.title,
                     setweight(to_tsvector('simple', t.title_words), 'A') || setweight(to_tsvector('simple', t.tag_words), 'B')
-                        || to_tsvector('simple', t.description_words) || to_tsvector('simple', t.accented_words) || t.file_words::tsvector
+                        || to_tsvector('simple', t.description_words) || ts_delete(to_tsvector('simple', t.accented_words), 'x')
+                        || t.file_words::tsvector
                         || array_to_tsvector(array['=2', '@' || coalesce(v.owner_id::text, ''), '+' || v.visibility]
                             || array(select '#' || tag from unnest(v.tags) tag)) as words
                 from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[])
@@ -72,10 +73,11 @@ public sealed class VideoIndex(LifecycleDatabase database)
         while (await database.Source.ScalarAsync<bool>(HasWork, [], ct) && (await FillBatchAsync(ct) || await RenewBatchAsync(ct))) { }
     }
 
+    /// <summary>Each follows an x, which the index drops. Without that gap, words from different places would match as a phrase.</summary>
     private static string AccentedWords(string[] texts) =>
         string.Join(
             ' ',
-            texts.SelectMany(SearchText.WordsOf).Where(word => word.Written != word.Text).Select(word => word.Written).Distinct()
+            texts.SelectMany(SearchText.WordsOf).Where(word => word.Written != word.Text).Select(word => $"x {word.Written}").Distinct()
         );
 
     private async Task<bool> RenewBatchAsync(CancellationToken ct)

@@ -3,6 +3,7 @@ using System.Text;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Primitives;
 using Microsoft.Net.Http.Headers;
+using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Requests;
 
@@ -74,6 +75,11 @@ public static class RequestFields
             else
             {
                 string?[] all = [.. read.GetValueOrDefault(known.Name).Union(values.Select(value => Spell(known, value)))];
+                if (known == VideoRoutes.Search) // more words do not contradict each other
+                {
+                    all = [string.Join(' ', all)];
+                }
+
                 if (all.Length > 1 && known.Type != typeof(string[]))
                 {
                     return Problems.InvalidField.ToResult($"{known.Name} was sent twice with different values. Send it once.");

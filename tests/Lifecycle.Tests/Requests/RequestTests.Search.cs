@@ -14,6 +14,8 @@ public sealed partial class RequestTests
     [Theory]
     [InlineData("Cafe\u0301.mov", "Café|cafe|CAFÉS", "cafes-x")]
     [InlineData("Résumé.mp4", "resume|Re\u0301sume\u0301|résu|\"resume\"", "-resume")]
+    [InlineData("Café en été.mp4", "\"café en été\"|café -\"café été\"", "\"café été\"")]
+    [InlineData("ガイド.mp4", "ガイド", "ガド")]
     [InlineData("Lecture one.mp4", "lectures|lectures one", "\"lectures\"")]
     [InlineData("Stories, classes and a box.mp4", "story class boxes", "store class")]
     [InlineData("Straße Łódź İzmir.mp4", "strasse lodz izmir", "strase")]
@@ -29,6 +31,16 @@ public sealed partial class RequestTests
         }
 
         Assert.Empty(await TitlesAsync($"q={Uri.EscapeDataString(missing)}"));
+    }
+
+    [Fact]
+    public async Task A_repeated_q_searches_for_all_of_its_words()
+    {
+        await _store.UploadedAsync(_owner.Id, name: "Red fox.mp4");
+        await _store.UploadedAsync(_owner.Id, name: "Red kite.mp4");
+        await _store.UploadedAsync(_owner.Id, name: "Grey fox.mp4");
+        Assert.Equal(["Red fox"], await TitlesAsync("q=red&q=fox"));
+        Assert.Equal(["Red kite"], await TitlesAsync("q=&q=kite"));
     }
 
     [Fact]
