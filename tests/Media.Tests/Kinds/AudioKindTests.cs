@@ -8,7 +8,7 @@ public sealed class AudioKindTests
 {
     [Theory]
     [InlineData("mp3", "mp3", "-ac 1", "-ac 2")]
-    [InlineData("ogg", "ogg", "-c:a libvorbis", "-c:a libvorbis")]
+    [InlineData("ogg", "ogg", "-c:a vorbis -strict -2 -ac 2", "-c:a vorbis -strict -2 -ac 2")]
     [InlineData("ac3", "mkv", "-ac 2", "-ac 6")]
     [InlineData("ac3", "mp4", "-ac 6", "-ac 1", Traits = ["Category", "Long"])]
     [InlineData("mp3", "mp3", "-ar 44100", "-ar 32000 -ac 2", Traits = ["Category", "Long"])]

@@ -49,7 +49,7 @@ public sealed class GeometryKindTests
     }
 
     [Theory]
-    [InlineData("-c:v mpeg2video -q:v 2")]
+    [InlineData("-c:v mpeg2video -q:v 2 -flags +low_delay")] // the decoder of 5.1 loses a delayed frame at the change
     [InlineData($"{H264} -bf 2", Traits = ["Category", "Long"])]
     public async Task A_square_stays_square_when_the_aspect_changes(string codec)
     {
