@@ -104,6 +104,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var prober = new SourceProbe(ffmpeg, settings, workDir);
         var original = await prober.ProbeUploadAsync(path, ct);
         var header = await SourceHeader.ReadAsync(path, original, ct);
+        var widening = await AudioSamples.WideningAsync(prober, path, original, ct);
         progress?.Report(0.1);
 
         var (readPath, probe, normalized) = (path, original, (NormalizedSource?)null);
@@ -114,13 +115,14 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
                 await PictureSamples.ReadAsync(prober, path, original, ct); // its refusal names the codec, unlike the muxer's
             }
             var lacksTimes = Normalizer.MayLackTimes(original) && (await PictureSamples.ReadAsync(prober, path, original, ct)).IsReordered;
-            normalized = await new Normalizer(ffmpeg, settings).RemuxAsync(path, original, header, lacksTimes, workDir, scratchDir, ct);
+            var normalizer = new Normalizer(ffmpeg, settings);
+            normalized = await normalizer.RemuxAsync(path, original, header, lacksTimes, widening, workDir, scratchDir, ct);
             readPath = Path.GetFullPath(normalized.File.PathIn(scratchDir));
             probe = await prober.ProbeAsync(readPath, "matroska", ct);
             progress?.Report(0.5);
         }
 
-        var cuts = normalized is null ? CutIndex.For(probe, settings) : null;
+        var cuts = normalized is null && widening.Count == 0 ? CutIndex.For(probe, settings) : null;
         var sampling = SampleAsync(prober, readPath, probe, ct);
         var indexing = PacketIndex.ReadAsync(prober, readPath, probe, sampling, cuts, settings.MaxFrames, ct);
         await Task.WhenAll(sampling, indexing); // if both fail, the first one's reason is reported
@@ -128,6 +130,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         SourceReading reading = new(original, header, probe, samples, index)
         {
             Normalized = normalized,
+            Widening = widening,
             Cover = await new CoverImage(ffmpeg, settings).ExtractAsync(path, original, workDir, scratchDir, ct),
         };
         Check(reading, original.Demuxer == "matroska" && await MatroskaHeader.IsWholeAsync(path, ct));
@@ -233,7 +236,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var restarts = picture.ChangesSize || (samples.Matrices.Count > 0 && probe.RawOf(stream).Side("displaymatrix") is null);
         var shown = frames.On(picture.Grid).Shown(origin, soundEnd, restarts ? null : settings.SegmentSeconds);
         var end = shown.End - origin;
-        var rate = picture.Grid is { } grid ? Math.Round(VideoPlan.Timescale / grid.Step, 3) : frames.Rate();
+        var rate = picture.Grid is { } grid ? Math.Round(VideoPlan.Timescale / grid.Step, 3) : Math.Min(frames.Rate(), FrameTimes.MaxRate);
         var video = new VideoPlan
         {
             StreamIndex = stream.Index,

@@ -62,7 +62,7 @@ internal static partial class AudioPlanner
         AudioTrackPlan Track(List<AudioStream> streams, int i)
         {
             var read = source.Probe.AudioStreams.First(stream => stream.Index == source.IndexOf(streams[0].Index));
-            var channels = streams is [{ Channels: 1 }] ? 1 : 2;
+            var channels = streams is [{ Channels: 1 } only] && !source.Widening.Contains(only.Index) ? 1 : 2;
             return new(
                 read.Index,
                 $"audio-{i + 1}",

@@ -6,8 +6,12 @@ namespace VideoPlatform.Media.Planning;
 /// <param name="Strays">Number of frames left out because of a wrong time.</param>
 internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Strays = 0)
 {
+    public const double MaxRate = 60;
+
     private const int Second = VideoPlan.Timescale;
-    private const double MaxRate = 60;
+
+    /// <summary>Jitter moves a frame across each end of a second.</summary>
+    private const int JitterFrames = 2;
 
     /// <summary>Distances jitter by one millisecond in containers that count milliseconds.</summary>
     private const int JitterTicks = 2 * Second / 1000;
@@ -114,7 +118,8 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
     public FrameGrid? Grid()
     {
         var rate = Rate();
-        if (rate <= MaxRate)
+        // Phones and browsers record 60 frames a second unevenly. A grid would drop many of them.
+        if (rate <= MaxRate || (rate <= MaxRate + JitterFrames && Snap((double)Count * Second / (End - Ticks[0])) <= MaxRate))
         {
             return null;
         }

@@ -38,6 +38,7 @@ internal sealed class Normalizer(FfmpegRunner ffmpeg, MediaSettings settings)
         IMediaAnalysis probe,
         SourceHeader header,
         bool lacksTimes,
+        IReadOnlyList<int> widening,
         string workDir,
         string scratchDir,
         CancellationToken ct
@@ -47,7 +48,7 @@ internal sealed class Normalizer(FfmpegRunner ffmpeg, MediaSettings settings)
             probe.Demuxer == "mpegts" ? await TransportStreamScan.ReadAsync(path, ct) : new(ChangesSampleRate: probe.Demuxer == "aac");
         var audio = AudioSources.Tracks(probe.Audio).Take(settings.MaxAudioTracks).SelectMany(track => track).ToList();
         var progress = new FfmpegProgress("out_time_us", probe.DurationSeconds * 1e6, 0, null);
-        var command = FfmpegCommand.Of(settings, Arguments(path, probe, header, lacksTimes, scan, audio), workDir, path);
+        var command = FfmpegCommand.Of(settings, Arguments(path, probe, header, lacksTimes, scan, audio, widening), workDir, path);
         var messages = await ffmpeg.RunAsync(command with { OnLine = progress.Accept }, ct);
         var (written, target) = (Path.Combine(workDir, FileName), Path.Combine(scratchDir, FileName));
         if (HasAspectInFrames(probe))
@@ -98,10 +99,13 @@ internal sealed class Normalizer(FfmpegRunner ffmpeg, MediaSettings settings)
         SourceHeader header,
         bool lacksTimes,
         TransportStreamScan scan,
-        List<AudioStream> audio
+        List<AudioStream> audio,
+        IReadOnlyList<int> widening
     )
     {
         IReadOnlyList<Edit> EditsOf(MediaStream stream) => header.Tracks.GetValueOrDefault(stream.Index)?.Edits ?? [];
+
+        int ChannelsOf(AudioStream stream) => widening.Contains(stream.Index) ? 2 : stream.Channels ?? 0;
 
         string FiltersOf(AudioStream stream) =>
             AudioFilters.Mix(AudioSources.MixOf(stream), stream.Channels ?? 0)
@@ -126,7 +130,7 @@ internal sealed class Normalizer(FfmpegRunner ffmpeg, MediaSettings settings)
             FfmpegArguments.FileUrl(path),
             .. probe.Video is { } main ? Picture(probe, main, RetimingOf(main)) : [],
             .. audio.SelectMany(
-                (each, i) => AudioFilters.Steady(each.Index, i, FiltersOf(each), each.Channels ?? 0, AudioPlanner.RateOf(each))
+                (each, i) => AudioFilters.Steady(each.Index, i, FiltersOf(each), ChannelsOf(each), AudioPlanner.RateOf(each))
             ),
             "-sn",
             "-dn",

@@ -17,6 +17,9 @@ internal sealed record SourceReading(
 
     public MediaFile? Cover { get; init; }
 
+    /// <summary>The original's audio streams that begin in mono and get more channels.</summary>
+    public IReadOnlyList<int> Widening { get; init; } = [];
+
     /// <summary>Returns the index that a stream of the original has in the file that is encoded, or -1.</summary>
     public int IndexOf(int stream) => Normalized?.Streams.IndexOf(stream) ?? stream;
 
@@ -71,7 +74,7 @@ internal sealed class SourceAccountant(SourceReading source, MediaPlan plan)
 
     private SourceEntry Audio(string subject, FFProbeStream stream, AudioTrackPlan track)
     {
-        var made = $"{track.Name}, in {(track.Channels == 1 ? "mono" : "stereo")}";
+        var made = $"{track.Name}, in {(track.Channels == 1 ? "mono" : "stereo")} throughout";
         return source.Normalized?.Damaged.Contains(stream.Index) == true
                 ? Converted(subject, $"Parts of audio {subject} are damaged and could not be decoded.", WarningCodes.Damaged)
             : AudioSources.MixOf(_file.Audio.First(audio => audio.Index == stream.Index)) is ChannelMix.Ambisonic

@@ -37,6 +37,26 @@ public sealed class AudioKindTests
         );
     }
 
+    [Theory]
+    [InlineData("mp3", "mp3")]
+    [InlineData("ac3", "ts")]
+    [InlineData("ac3", "mkv", Traits = ["Category", "Long"])]
+    [InlineData("aac", "aac", Traits = ["Category", "Long"])]
+    public async Task Stereo_after_a_mono_beginning_keeps_its_sides(string format, string container)
+    {
+        // The mono part outlasts what a probe reads.
+        var bare = format == "mp3" ? "-write_xing 0 -id3v2_version 0" : "";
+        var mono = await MakeAsync(format, bare, Tones(6, 440));
+        var source = await JoinAsync(mono, await MakeAsync(format, bare, Tones(2, 700, 1000)));
+        var heard = await Heard.OfAsync(await PublishAsync(container == format ? source : await RemuxAsync(source, container)));
+        Assert.Equal(2, heard.Channels);
+        Assert.All([heard.Amplitude(440), heard.Amplitude(700, 7), heard.Amplitude(1000, 7, channel: 1)], level =>
+            Assert.InRange(level, 0.06, 0.11)
+        );
+        Assert.InRange(heard.Amplitude(1000, 7), 0, 0.01);
+        Assert.Equal(1, (await Pipeline.PlanAsync(mono, Settings)).Audio[0].Channels);
+    }
+
     [Fact]
     public async Task Segments_that_were_offered_before_a_change_are_whole_and_keep_their_files()
     {

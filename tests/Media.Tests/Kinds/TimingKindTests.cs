@@ -1,4 +1,5 @@
 using VideoPlatform.Media.Boxes;
+using VideoPlatform.Media.Planning;
 using static Media.Tests.Kinds.Clips;
 
 namespace Media.Tests.Kinds;
@@ -59,6 +60,19 @@ public sealed class TimingKindTests
         Assert.Equal(expected, video.Catalogue.Video[0].FrameRate, 0.1);
         Assert.Equal(3, video.Catalogue.DurationSeconds, 0.02);
         await GeometryKindTests.AssertEveryRouteAsync(source);
+    }
+
+    [Theory]
+    [InlineData(59.94, false)]
+    [InlineData(60.03, false)]
+    [InlineData(61, true)]
+    public void Jitter_alone_drops_no_frames(double rate, bool drops)
+    {
+        var random = new Random(1);
+        long[] ticks = [.. Enumerable.Range(1, 1800).Select(i => (long)(i * 90_000 / rate) + random.Next(-360, 360))];
+        var frames = new FrameTimes(ticks, ticks[^1] + 1500, 0);
+        Assert.InRange(frames.Rate(), 61, 62);
+        Assert.Equal(drops, frames.On(frames.Grid()).Count < ticks.Length);
     }
 
     [Fact]

@@ -38,6 +38,13 @@ public sealed class WarningTests
     }
 
     [Fact]
+    public async Task Padding_does_not_hide_audio_that_stops_decoding()
+    {
+        const string Damage = "-bsf:a noise=amount=gt(n\\,20)";
+        await PublishAsync(await MakeAsync("mp4", $"{H264} -c:a aac {Damage}", Gray, Tones(1, 440)), "source_damaged");
+    }
+
+    [Fact]
     public async Task Audio_without_a_decoder_is_named()
     {
         var source = await ReplaceAsync(
