@@ -203,8 +203,8 @@ internal sealed class VideoListSql
     /// <summary>A title from an older release's list becomes a key, unless its video has not been indexed again yet.</summary>
     private string KeyOf(VideoPosition after) =>
         _filter.Order == VideoOrder.Title && after.Key is { } title && !TitleOrder.IsKey(title)
-            ? $"coalesce((select k.title from video_order k where k.video_id = {Value(after.Id)} and k.title = {Value(title)}), "
-                + $"{Value(TitleOrder.KeyOf(title))})"
+            ? $"coalesce((select k.title from video_order k where k.video_id = {Value(after.Id)} and k.title = {Value(title)} "
+                + $"and {OwnerOf("k")}), {Value(TitleOrder.KeyOf(title))})"
             : Value(after.KeyFor(_filter.Order));
 
     private string Order(string table, string id)
