@@ -66,7 +66,7 @@ public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncod
                 OnLine = line =>
                 {
                     // " V....D libx264              libx264 H.264 ...": kind and abilities, name, description.
-                    if (line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [['V', ..], var name, not "=", ..])
+                    if (line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [['V', ..], not "=" and var name, _, ..])
                     {
                         encoders.Add(name);
                     }

@@ -23,7 +23,11 @@ public static class HlsChecks
             Assert.All(track.Segments, segment => Assert.True(Math.Round(segment.Seconds) <= track.TargetSeconds));
         }
 
-        await Tool.CheckedAsync("ffmpeg", ["-v", "warning", .. video.Input, .. "-map 0 -t 3 -f null -".Split(' ')]);
+        // By default, ffmpeg rounds the times to a frame rate that it guesses, and warns where two become equal.
+        await Tool.CheckedAsync(
+            "ffmpeg",
+            ["-v", "warning", .. video.Input, .. "-map 0 -t 3 -fps_mode passthrough -enc_time_base:v 1/90000 -f null -".Split(' ')]
+        );
         var picture = await CheckPictureAsync(source, video);
         await CheckSoundAsync(source, video, picture);
         CheckRates(video);

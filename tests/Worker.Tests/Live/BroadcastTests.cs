@@ -108,9 +108,13 @@ public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
         Ingest.Push(id, await LiveSources.PushAsync("25", 60));
         await Store.ReadyAsync(id, Patience);
         await Store.UntilSegmentsAsync(id, 1, 3, Patience);
+        var lease = await Store.SessionAsync(id, "lease_token"); // the successor can get the dead worker's name
         await first.KillAsync();
         await Poll.UntilAsync(
-            async () => await Store.SessionAsync(id, "worker_id") != "worker-0" && await Store.SessionAsync(id, "state") == "encoding",
+            async () =>
+                await Store.SessionAsync(id, "lease_token") is { } now
+                && now != lease
+                && await Store.SessionAsync(id, "state") == "encoding",
             Timely.Within(10),
             "the other worker's claim"
         );

@@ -1,6 +1,4 @@
-using VideoPlatform.Media.Planning;
-
-namespace VideoPlatform.Media.Encoders;
+namespace VideoPlatform.Media.Planning;
 
 /// <summary>Applies an edit list to a track that is read with its media times. ffmpeg's demuxer ignores the rate of an edit.</summary>
 internal static class SpeedFilters
