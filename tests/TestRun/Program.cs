@@ -14,10 +14,10 @@ const string Help = """
                  Includes long ones. Those of --browser and --soak also need their option
       --thorough runs what CI runs: more unusual sources and kills, the commands in the documents, a sample with ffmpeg 5.1,
                  and one test in Chromium
-      --full     runs the long tests too; less than an hour
+      --full     runs the long tests too; one to two hours
       --browser  runs only the web client and hls.js, in Chromium
       --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade, a move; about an hour
-      --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about 20 minutes
+      --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about half an hour
       --ffmpeg VERSION  runs the media and live tests, or the named ones, with ffmpeg 5.1 or 7.1; needs micromamba
       --seed N   runs the classes in the order of an earlier run, which printed its seed at the start
       --coverage measures which lines and branches of each project the tests execute: coverage.md
@@ -96,13 +96,13 @@ TestAssembly[] assemblies =
 [
     new("EndToEnd.Tests", 1200, SharesServers: false),
     new("Worker.Tests", 1200),
-    new("Lifecycle.Tests", 700),
-    new("AppHost.Tests", 500, SharesServers: false),
+    new("Lifecycle.Tests", 900),
+    new("Media.Tests", 1400, SharesServers: false),
+    new("AppHost.Tests", 700, SharesServers: false),
     new("Live.Tests", 300),
-    new("Storage.Tests", 500, Computes: true),
-    new("Streaming.Tests", 300),
+    new("Storage.Tests", 700, Computes: true),
+    new("Streaming.Tests", 400),
     new("Backup.Tests", 300),
-    new("Media.Tests", 800, SharesServers: false),
     new("Web.Tests", 100, SharesServers: false),
 ];
 var encoding = Array.FindAll(assemblies, assembly => assembly.Name is "Media.Tests" or "Worker.Tests");
