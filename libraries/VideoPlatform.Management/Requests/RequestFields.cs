@@ -3,7 +3,6 @@ using System.Text;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Primitives;
 using Microsoft.Net.Http.Headers;
-using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Requests;
 
@@ -75,7 +74,7 @@ public static class RequestFields
             else
             {
                 string?[] all = [.. read.GetValueOrDefault(known.Name).Union(values.Select(value => Spell(known, value)))];
-                if (known == VideoRoutes.Search) // more words do not contradict each other
+                if (known.Name == "q") // more words of a search do not contradict each other
                 {
                     all = [string.Join(' ', all)];
                 }
