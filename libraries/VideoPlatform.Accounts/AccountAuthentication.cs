@@ -98,7 +98,7 @@ public static class AccountAuthenticationServices
     public static IServiceCollection AddAccountAuthentication(this IServiceCollection services)
     {
         services.AddValidatedOptions<AccountOptions>(AccountOptions.Section);
-        services.AddAccountStore().AddSingleton<Credentials>();
+        services.AddAccountStore().AddRequestActors().AddSingleton<Credentials>();
         services
             .AddAuthentication(AccountAuthentication.Name)
             .AddScheme<AuthenticationSchemeOptions, AccountAuthentication>(AccountAuthentication.Name, null);

@@ -7,7 +7,7 @@ public sealed class OutboxSignal : Signal;
 public sealed class WebhookSignal : Signal;
 
 /// <summary>Begins lifecycle transactions. There is one instance per process.</summary>
-public sealed class LifecycleDatabase(NpgsqlDataSource source, OutboxSignal outbox, WebhookSignal webhooks)
+public sealed class LifecycleDatabase(NpgsqlDataSource source, OutboxSignal outbox, WebhookSignal webhooks, CurrentActor? actor = null)
 {
     public NpgsqlDataSource Source => source;
 
@@ -16,7 +16,7 @@ public sealed class LifecycleDatabase(NpgsqlDataSource source, OutboxSignal outb
         var connection = await source.OpenConnectionAsync(ct);
         try
         {
-            return new(connection, await connection.BeginTransactionAsync(ct), outbox, webhooks);
+            return new(connection, await connection.BeginTransactionAsync(ct), outbox, webhooks) { Actor = actor?.Invoke() };
         }
         catch
         {

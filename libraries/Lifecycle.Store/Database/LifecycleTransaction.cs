@@ -51,6 +51,9 @@ public sealed class LifecycleTransaction(
 
     public NpgsqlConnection Connection => connection;
 
+    /// <summary>The sender of the request that began the transaction. Null outside a request.</summary>
+    public AuditActor? Actor { get; internal set; }
+
     public async Task CommitAsync(CancellationToken ct)
     {
         await transaction.CommitAsync(ct);

@@ -7,10 +7,12 @@ grant usage on sequence lease_tokens to upload_api, live_api, processing_worker;
 -- Accounts, uploads, jobs, webhooks, monitoring: everything.
 grant select, insert, update, delete on all tables in schema public to upload_api;
 revoke insert, update, delete on schema_migrations from upload_api;
+revoke update on audit_log from upload_api;
 
 -- Live streams: knows who calls, not their passwords, and changes no account.
 grant select (id, email, role, api_key_version, tier, daily_quota, created_at, closed_at) on users to live_api;
 grant select on logins to live_api;
+grant insert on audit_log to live_api;
 grant select, update (last_used_at) on api_keys to live_api;
 grant select, insert, update, delete on rate_buckets, streams, stream_steps, live_sessions, live_tracks, live_segments, live_recordings, outbox to live_api;
 grant select, update on workers to live_api;
