@@ -60,7 +60,23 @@ public static class Problems
         "Authentication is required: send Authorization: Bearer TOKEN or X-API-Key."
     );
     public static readonly Problem WrongLogin = new("wrong-login", 401, "Email or password is wrong.");
+    public static readonly Problem InvalidIdentity = new(
+        "invalid-identity",
+        401,
+        "The identity provider's token was refused. Sign in again."
+    );
     public static readonly Problem Forbidden = new("forbidden", 403, "This account is not allowed to do this.");
+    public static readonly Problem RegistrationClosed = new(
+        "registration-closed",
+        403,
+        "Registration is restricted. Ask an admin for access."
+    );
+    public static readonly Problem AccountSuspended = new("account-suspended", 403, "This account is suspended. Ask an admin.");
+    public static readonly Problem MethodDisabled = new(
+        "method-disabled",
+        403,
+        "This way to sign in or to recover an account is not enabled."
+    );
     public static readonly Problem UnknownVideo = new("unknown-video", 404, "There is no such video.");
     public static readonly Problem UnknownSegment = new("unknown-segment", 404, "There is no such segment.");
     public static readonly Problem UnknownTrack = new("unknown-track", 404, "There is no such rendition.");
@@ -75,6 +91,8 @@ public static class Problems
     public static readonly Problem UnknownWebhook = new("unknown-webhook", 404, "There is no such webhook.");
     public static readonly Problem UnknownDelivery = new("unknown-delivery", 404, "There is no such delivery of this webhook.");
     public static readonly Problem UnknownUser = new("unknown-user", 404, "There is no such account.");
+    public static readonly Problem UnknownInvitation = new("unknown-invitation", 404, "There is no such invitation.");
+    public static readonly Problem UnknownLink = new("unknown-link", 404, "This link is invalid, was already used or has expired.");
     public static readonly Problem MethodNotAllowed = new(
         "method-not-allowed",
         405,
@@ -93,6 +111,11 @@ public static class Problems
     );
     public static readonly Problem VideoTaken = new("video-taken", 409, "A file has already been uploaded for this video id.");
     public static readonly Problem EmailTaken = new("email-taken", 409, "An account with this email address already exists.");
+    public static readonly Problem IdentityTaken = new(
+        "identity-taken",
+        409,
+        "This identity or this account is already connected to another."
+    );
     public static readonly Problem TooManyKeys = new(
         "too-many-keys",
         409,

@@ -10,7 +10,7 @@ revoke insert, update, delete on schema_migrations from upload_api;
 revoke update on audit_log from upload_api;
 
 -- Live streams: knows who calls, not their passwords, and changes no account.
-grant select (id, email, role, api_key_version, tier, daily_quota, created_at, closed_at) on users to live_api;
+grant select (id, email, role, api_key_version, tier, daily_quota, created_at, closed_at, disabled_at) on users to live_api;
 grant select on logins to live_api;
 grant insert on audit_log to live_api;
 grant select, update (last_used_at) on api_keys to live_api;
