@@ -37,3 +37,6 @@ create table used_nonces (
     hash       bytea primary key,
     expires_at timestamptz not null
 );
+
+-- Finds the running streams of accounts that may no longer publish.
+create index streams_running on streams (owner_id) where status not in ('COMPLETE', 'FAILED');
