@@ -8,17 +8,24 @@ namespace Processing.Worker.Pool;
 /// </summary>
 internal sealed partial class DrainSignal(WorkerFitness fitness, PoolSlots slots, ILogger<DrainSignal> logger) : BackgroundService
 {
+    private volatile bool _isDraining;
+
+    /// <summary>Whether the signal has arrived and work is left.</summary>
+    public bool IsDraining => _isDraining;
+
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         TaskCompletionSource received = new(TaskCreationOptions.RunContinuationsAsynchronously);
         using var registration = ProcessControl.OnUserSignal(() => received.TrySetResult());
         await received.Task.WaitAsync(stoppingToken);
+        _isDraining = true;
         await fitness.DrainAsync(stoppingToken);
         for (var changed = slots.Changed; !slots.IsIdle; changed = slots.Changed)
         {
             await changed.WaitAsync(stoppingToken);
         }
 
+        _isDraining = false;
         Log.Drained(logger);
         // Keeps the registration: without it, another signal ends the process.
         await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stoppingToken);

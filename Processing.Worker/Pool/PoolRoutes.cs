@@ -8,9 +8,11 @@ namespace Processing.Worker.Pool;
 public sealed record PoolBody(long Queued, IReadOnlyList<WorkerView> Workers);
 
 /// <param name="Status">ok, or degraded with a reason. Both are a 200, because a restart would not help.</param>
+/// <param name="Draining">Present until a drained worker has finished its work. A terminating pod waits for that.</param>
 public sealed record LivenessBody(
     string Status,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Draining = false
 );
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
@@ -27,11 +29,11 @@ public static class PoolRoutes
     public static void MapPool(this IEndpointRouteBuilder routes)
     {
         string[] reads = [HttpMethods.Get, HttpMethods.Head];
-        routes.MapMethods("/health", reads, (WorkerFitness fitness) =>
+        routes.MapMethods("/health", reads, (WorkerFitness fitness, DrainSignal drain) =>
             PlainJson.Answer(
                 fitness.Fault is { IsDefect: true } fault
                     ? new("degraded", $"This worker accepts no work: {fault.Reason}.")
-                    : new LivenessBody("ok"),
+                    : new LivenessBody("ok", Draining: drain.IsDraining),
                 PoolJson.Default.LivenessBody
             )
         );

@@ -13,5 +13,6 @@ internal static class PoolServices
             .AddSingleton<WorkNotifications>()
             .AddHostedService(provider => provider.GetRequiredService<WorkNotifications>())
             .AddHostedService<WorkLoop>()
-            .AddHostedService<DrainSignal>();
+            .AddSingleton<DrainSignal>()
+            .AddHostedService(provider => provider.GetRequiredService<DrainSignal>());
 }
