@@ -25,6 +25,15 @@ internal enum Lane
 
     /// <summary>The tests that need Podman, and the lifecycle's tests with the images of the stores.</summary>
     Containers,
+
+    /// <summary>Only the tests with other servers than the bundled ones.</summary>
+    Stores,
+
+    /// <summary>Only the tests of the chart in the cluster of scripts/cluster.</summary>
+    Cluster,
+
+    /// <summary>Only the fault run, in the same cluster.</summary>
+    Faults,
 }
 
 /// <param name="Failure">Message and stack trace, or <see langword="null"/> if the test passed.</param>
@@ -60,6 +69,8 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
     /// <summary>How long an assembly has after Ctrl-C to end itself and its processes.</summary>
     private static readonly TimeSpan _endsWithin = TimeSpan.FromSeconds(40);
 
+    private static readonly string[] _withOwnLane = ["Browser", "Soak", "Containers", "Stores", "Cluster", "Faults"];
+
     private readonly TimeSpan _budget = TimeSpan.FromSeconds(isShort ? assembly.BudgetSeconds : 6 * assembly.BudgetSeconds);
     private TimeSpan _took;
 
@@ -93,13 +104,14 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
                 _ when assembly.IsSample => ["-trait", "Ffmpeg=Sample"],
                 Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
                 Lane.Browser => ["-trait", "Category=Browser", "-trait", "Category=BrowserSmoke"],
-                Lane.Soak => ["-trait", "Category=Soak"],
-                _ when names.Count > 0 => Without("Browser", "Soak", "Containers"),
-                Lane.Full => Without("Background", "Browser", "Soak", "Containers"),
-                Lane.Usual => Without("Thorough", "Long", "Browser", "Soak", "Containers"),
-                _ => Without("Long", "Browser", "Soak", "Containers"),
+                Lane.Soak or Lane.Stores or Lane.Cluster or Lane.Faults => ["-trait", $"Category={lane}"],
+                _ when names.Count > 0 => Without(_withOwnLane),
+                Lane.Full => Without(["Background", .. _withOwnLane]),
+                Lane.Usual => Without(["Thorough", "Long", .. _withOwnLane]),
+                _ => Without(["Long", .. _withOwnLane]),
             },
             .. lane is Lane.Thorough or Lane.Browser ? [] : Without("BrowserSmoke"),
+            .. TestPrograms.HasHelm ? [] : Without("Helm"),
         ];
         string[] command = ["dotnet", "exec", Repository.ProgramOf(assembly.Name), "-noColor", "-noLogo", "-preEnumerateTheories"];
         ProcessStartInfo start = new("nice", ["-n", assembly.InBackground ? "19" : "0", .. command, "-xml", xml, .. selection])

@@ -8,7 +8,8 @@ using TestRun;
 using VideoPlatform.AppHost.Servers;
 
 const string Help = """
-    ./test [--thorough | --full | --browser | --soak | --containers] [--ffmpeg VERSION] [--seed N] [--coverage] [NAME ...]
+    ./test [--thorough | --full | --browser | --soak | --containers | --stores | --cluster | --faults]
+           [--ffmpeg VERSION] [--seed N] [--coverage] [NAME ...]
 
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock.
                  Includes long ones. Those of --browser and --soak also need their option
@@ -18,6 +19,9 @@ const string Help = """
       --browser  runs only the web client and hls.js, in Chromium
       --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade, a move; about an hour
       --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about half an hour
+      --stores   runs the store tests on MinIO, Ceph, SeaweedFS and under providers' limits; PgBouncer; a failover
+      --cluster  builds the images and runs the procedures of docs/kubernetes.md on two nodes; needs root; about half an hour
+      --faults   runs clients in the same cluster while pods, nodes and stores fail
       --ffmpeg VERSION  runs the media and live tests, or the named ones, with ffmpeg 5.1 or 7.1; needs micromamba
       --seed N   runs the classes in the order of an earlier run, which printed its seed at the start
       --coverage measures which lines and branches of each project the tests execute: coverage.md
@@ -38,20 +42,8 @@ for (var i = 0; i < args.Length; i++)
         case "--help":
             Console.WriteLine(Help);
             return 0;
-        case "--thorough":
-            lane = Lane.Thorough;
-            break;
-        case "--full":
-            lane = Lane.Full;
-            break;
-        case "--browser":
-            lane = Lane.Browser;
-            break;
-        case "--soak":
-            lane = Lane.Soak;
-            break;
-        case "--containers":
-            lane = Lane.Containers;
+        case "--thorough" or "--full" or "--browser" or "--soak" or "--containers" or "--stores" or "--cluster" or "--faults":
+            lane = Enum.Parse<Lane>(args[i][2..], ignoreCase: true);
             break;
         case "--seed" when i + 1 < args.Length && int.TryParse(args[i + 1], CultureInfo.InvariantCulture, out var given):
             (seed, i) = (given, i + 1);
@@ -74,6 +66,10 @@ var results = Directory
     .CreateDirectory(Path.Combine(Environment.GetEnvironmentVariable("ArtifactsPath") ?? Repository.PathOf("artifacts"), "test-results"))
     .FullName;
 Console.WriteLine($"Seed {seed}. Results: {results}");
+if (!TestPrograms.HasHelm)
+{
+    Console.WriteLine("The Helm chart is not tested. Installing helm needs micromamba.");
+}
 
 // Ctrl-C reaches the running assemblies too. No further assembly is started.
 using CancellationTokenSource stop = new();
@@ -128,6 +124,8 @@ ConcurrentQueue<TestAssembly> waiting = new(
         {
             Lane.Browser => assembly.Name is "EndToEnd.Tests",
             Lane.Containers => assembly.Name is "AppHost.Tests" or "Lifecycle.Tests",
+            Lane.Stores => assembly.Name is "Backup.Tests",
+            Lane.Cluster or Lane.Faults => assembly.Name is "AppHost.Tests",
             _ => true,
         }
     )

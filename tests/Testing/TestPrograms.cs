@@ -16,10 +16,14 @@ public static class TestPrograms
             "bin/python3"
         );
 
+    /// <summary>Debian has no package of helm, so there is only the pinned one.</summary>
+    public static bool HasHelm => !PinnedPrograms.PrefersDistribution && PinnedPrograms.PrefixOf(Repository.Root, "helm") is not null;
+
     [ModuleInitializer]
     [SuppressMessage("Usage", "CA2255", Justification = "Every test assembly loads this one to order its tests.")]
     internal static void PutOnPath()
     {
+        PinnedPrograms.Use(Repository.Root, "helm");
         PinnedPrograms.Use(Repository.Root, List);
         PinnedPrograms.Use(Repository.Root, PinnedPrograms.Platform);
     }

@@ -5,7 +5,7 @@ FROM ${BASE}
 ARG PREFIX
 COPY server ${PREFIX}
 COPY entrypoint /entrypoint
-RUN useradd --system postgres
+RUN useradd --system --uid 999 postgres && mkdir /var/lib/rabbitmq
 ARG SERVER
 ENV SERVER=${SERVER} PATH=${PREFIX}/lib/rabbitmq/sbin:${PREFIX}/bin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8
 ARG SIGNAL
