@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Lifecycle.Store.Objects;
 using VideoPlatform.Management.Limiting;
 using VideoPlatform.Media;
 using VideoPlatform.Media.Ffmpeg;
@@ -69,14 +70,7 @@ public sealed class UploadOptions
     /// The part size for a body of <paramref name="length"/> bytes: 8 MiB keeps memory use and the number of requests low. It is larger
     /// only if 10,000 parts would not suffice.
     /// </summary>
-    public int PartBytes(long? length) => PartBytes(Math.Min(length ?? MaxBytes, MaxBytes), 8 << 20);
-
-    /// <summary>The minimum part size, or more whole MiB if 10,000 parts would not suffice.</summary>
-    internal static int PartBytes(long total, int minimum)
-    {
-        var needed = (total + Limits.S3MaximumParts - 1) / Limits.S3MaximumParts;
-        return needed <= minimum ? minimum : (int)((needed + 0xfffff) & ~0xfffffL);
-    }
+    public int PartBytes(long? length) => ObjectStore.PartBytesOf(Math.Min(length ?? MaxBytes, MaxBytes), 8 << 20);
 }
 
 /// <summary>The upload settings in the Transcoding API's section <c>transcoder</c>.</summary>
@@ -96,7 +90,7 @@ public sealed class PartOptions
 
     internal FfmpegPrograms Programs => FfmpegPrograms.OnPath with { Ffprobe = FfprobePath };
 
-    public int PartBytes(long total) => UploadOptions.PartBytes(total, ChunkSize);
+    public int PartBytes(long total) => ObjectStore.PartBytesOf(total, ChunkSize);
 }
 
 /// <summary>Limits the concurrent uploads on this replica, and with them its memory.</summary>

@@ -315,9 +315,9 @@ public sealed class TusTests(SharedStore shared) : TwoReplicaTests(shared, ("Upl
         Assert.Equal(HttpStatusCode.NoContent, terminated.StatusCode);
     }
 
-    /// <summary>S3 joins the pieces if all but the last have its minimum size. Otherwise the server copies them.</summary>
+    /// <summary>S3 copies the parts of 8 MiB that lie within one piece. The server sends the others.</summary>
     [Theory]
-    [InlineData(new[] { Part, Part + 1, 10 })]
+    [InlineData(new[] { Part, 3 * Part, 10 })]
     [InlineData(new[] { 1000, Part + 1, 10 })]
     [InlineData(new[] { 1 })]
     public async Task A_final_upload_is_its_pieces_in_order_and_the_pieces_are_no_videos(int[] sizes)

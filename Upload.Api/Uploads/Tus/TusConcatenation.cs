@@ -4,7 +4,7 @@ using Upload.Api.Uploads.Sessions;
 namespace Upload.Api.Uploads.Tus;
 
 /// <summary>
-/// Creates a final upload from finished partial uploads, in one request. They are copied within S3 if its minimum part size allows it, and
+/// Creates a final upload from finished partial uploads, in one request. They are copied within S3 as far as the store allows it, and
 /// released in the transaction that moves the final upload to COMPLETING. A request that dies before that loses nothing; a request repeated
 /// after it gets the first one's upload.
 /// </summary>

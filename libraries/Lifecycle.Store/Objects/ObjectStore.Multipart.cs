@@ -10,20 +10,31 @@ public sealed record UploadedPart(int Number, string ETag, long Bytes);
 /// <summary>Multipart uploads: of clients, whose parts can arrive in any order, and of large outputs.</summary>
 public sealed partial class ObjectStore
 {
-    /// <summary>With a timeout of 30 s per request (Clients.cs), a store that accepts 0.5 MiB per second still works.</summary>
+    /// <summary>With a timeout of 30 s per request (S3Settings.cs), a store that accepts 0.5 MiB per second still works.</summary>
     private const int PartBytes = 16 << 20;
+
+    private const string AnyContent = "application/octet-stream";
 
     private static readonly TimeSpan _abortTimeout = TimeSpan.FromSeconds(10);
 
+    /// <summary>The part size for an object: <paramref name="minimum"/>, or more whole MiB if 10,000 parts would not suffice.</summary>
+    public static int PartBytesOf(long total, int minimum)
+    {
+        var needed = (total + Limits.S3MaximumParts - 1) / Limits.S3MaximumParts;
+        return needed <= minimum ? minimum : (int)((needed + 0xfffff) & ~0xfffffL);
+    }
+
     /// <summary>Begins a multipart upload. The content type is generic, because only the probe detects what a source is.</summary>
-    public async Task<string> BeginUploadAsync(string key, CancellationToken ct) =>
+    public Task<string> BeginUploadAsync(string key, CancellationToken ct) => BeginUploadAsync(key, AnyContent, ct);
+
+    private async Task<string> BeginUploadAsync(string key, string contentType, CancellationToken ct) =>
         (
             await s3.InitiateMultipartUploadAsync(
                 new InitiateMultipartUploadRequest
                 {
                     BucketName = bucket.Name,
                     Key = key,
-                    ContentType = "application/octet-stream",
+                    ContentType = contentType,
                 },
                 ct
             )
@@ -51,36 +62,6 @@ public sealed partial class ObjectStore
         return new(number, response.ETag, bytes);
     }
 
-    /// <summary>Copies a range of another object as a part, inside the store.</summary>
-    /// <param name="from">First byte in the source.</param>
-    /// <param name="bytes">5 MiB to 5 GiB, by S3's limits; the last part can be smaller.</param>
-    public async Task<UploadedPart> CopyPartAsync(
-        string key,
-        string uploadId,
-        int number,
-        string sourceKey,
-        long from,
-        long bytes,
-        CancellationToken ct
-    )
-    {
-        var response = await s3.CopyPartAsync(
-            new CopyPartRequest
-            {
-                SourceBucket = bucket.Name,
-                SourceKey = sourceKey,
-                DestinationBucket = bucket.Name,
-                DestinationKey = key,
-                UploadId = uploadId,
-                PartNumber = number,
-                FirstByte = from,
-                LastByte = from + bytes - 1,
-            },
-            ct
-        );
-        return new(number, response.ETag, bytes);
-    }
-
     public async Task<UploadedPart> PutPartAsync(string key, string uploadId, int number, byte[] buffer, int bytes, CancellationToken ct)
     {
         using MemoryStream body = new(buffer, 0, bytes, writable: false);
@@ -90,16 +71,15 @@ public sealed partial class ObjectStore
     /// <summary>
     /// Writes or overwrites an object of any length. If <paramref name="content"/> cannot be read to its end, nothing is stored.
     /// </summary>
-    /// <param name="bytes">The expected length, which limits the memory that is used, or <see langword="null"/> if it is unknown.</param>
+    /// <param name="bytes">The expected length, which decides the part size. Without it, an object can have 156 GiB.</param>
     public async Task PutStreamAsync(string key, Stream content, long? bytes, CancellationToken ct)
     {
         var buffer = new byte[Math.Min(PartBytes, bytes + 1 ?? PartBytes)];
         var filled = await content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, ct);
         if (filled == buffer.Length)
         {
-            Array.Resize(ref buffer, PartBytes);
-            filled += await content.ReadAtLeastAsync(buffer.AsMemory(filled), PartBytes - filled, throwOnEndOfStream: false, ct);
-            await PutPartsAsync(key, content, buffer, filled, ct);
+            Array.Resize(ref buffer, PartBytesOf(bytes ?? 0, PartBytes));
+            await PutPartsAsync(key, AnyContent, content, buffer, filled, ct);
             return;
         }
 
@@ -159,40 +139,6 @@ public sealed partial class ObjectStore
         return parts;
     }
 
-    /// <summary>Aborts all uploads of a key, because a crash can have lost the id of one.</summary>
-    public async Task AbortUploadsAsync(string key, CancellationToken ct)
-    {
-        foreach (var id in (await RequestUploadsAsync(key, ct)).Where(upload => upload.Key == key).Select(upload => upload.Id))
-        {
-            await AbortUploadAsync(key, id, ct);
-        }
-    }
-
-    /// <summary>
-    /// Unfinished uploads, at most 1,000 (S3's limit). MinIO finds none by a prefix. Without one, it lists those of all buckets that began
-    /// since its start, so each is confirmed by its key. It removes older ones itself.
-    /// </summary>
-    public async Task<IReadOnlyList<(string Key, string Id)>> ListUploadsAsync(string prefix, CancellationToken ct)
-    {
-        var found = prefix is "" ? [] : await RequestUploadsAsync(prefix, ct);
-        if (found.Count == 0)
-        {
-            var keys = (await RequestUploadsAsync("", ct)).Select(upload => upload.Key).Distinct();
-            foreach (var key in keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal)).Take(1000))
-            {
-                found.AddRange((await RequestUploadsAsync(key, ct)).Where(upload => upload.Key == key));
-            }
-        }
-
-        return found;
-    }
-
-    private async Task<List<(string Key, string Id)>> RequestUploadsAsync(string prefix, CancellationToken ct)
-    {
-        var listed = await s3.ListMultipartUploadsAsync(bucket.Name, prefix, ct);
-        return [.. (listed.MultipartUploads ?? []).Select(upload => (upload.Key, upload.UploadId))];
-    }
-
     /// <summary>A missing upload is ignored.</summary>
     public async Task AbortUploadAsync(string key, string uploadId, CancellationToken ct)
     {
@@ -207,13 +153,14 @@ public sealed partial class ObjectStore
     }
 
     /// <param name="buffer">Has room for a part, and contains the first <paramref name="filled"/> bytes.</param>
-    private async Task PutPartsAsync(string key, Stream content, byte[] buffer, int filled, CancellationToken ct)
+    private async Task PutPartsAsync(string key, string contentType, Stream content, byte[] buffer, int filled, CancellationToken ct)
     {
-        var uploadId = await BeginUploadAsync(key, ct);
+        filled += await content.ReadAtLeastAsync(buffer.AsMemory(filled), buffer.Length - filled, throwOnEndOfStream: false, ct);
+        var uploadId = await BeginUploadAsync(key, contentType, ct);
         try
         {
             List<UploadedPart> parts = [];
-            for (; filled > 0; filled = await content.ReadAtLeastAsync(buffer, PartBytes, throwOnEndOfStream: false, ct))
+            for (; filled > 0; filled = await content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, ct))
             {
                 parts.Add(await PutPartAsync(key, uploadId, parts.Count + 1, buffer, filled, ct));
             }

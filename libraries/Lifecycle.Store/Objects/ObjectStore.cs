@@ -31,8 +31,7 @@ public readonly record struct ListedObject(string Key, long Bytes);
 /// </summary>
 public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
 {
-    /// <summary>Larger files are sent in parts: S3 accepts 5 GiB in one PUT, and a request's timeout covers its whole body.</summary>
-    private const long SinglePutBytes = 64L << 20;
+    private const int DeletesAtATime = 16;
 
     private static readonly Counter<long> _written = new Meter("VideoPlatform.Objects").CreateCounter<long>(
         "videoplatform.object.written",
@@ -40,18 +39,33 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
         "Bytes written to the store: of uploads in Upload.Api, of outputs in a worker."
     );
 
+    /// <summary>False once the store has refused <c>If-None-Match</c> on a PUT, as Backblaze B2 does.</summary>
+    public bool PutsConditionally { get; private set; } = true;
+
+    /// <summary>False once the store has refused DeleteObjects or its checksum.</summary>
+    public bool DeletesInBatches { get; private set; } = true;
+
     /// <summary>A download fails when it receives no data for this long.</summary>
     public TimeSpan ReadTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>Creates the bucket only if it is missing: a key for one bucket usually cannot create any.</summary>
     public async Task EnsureBucketAsync(CancellationToken ct)
     {
+        ListObjectsV2Request look = new() { BucketName = bucket.Name, MaxKeys = 1 };
         try
         {
-            await s3.PutBucketAsync(bucket.Name, ct);
+            await s3.ListObjectsV2Async(look, ct);
         }
-        catch (AmazonS3Exception exception) when (exception.ErrorCode is "BucketAlreadyOwnedByYou" or "BucketAlreadyExists")
+        catch (AmazonS3Exception missing) when (missing.StatusCode == HttpStatusCode.NotFound)
         {
-            // Another replica was first.
+            try
+            {
+                await s3.PutBucketAsync(bucket.Name, ct);
+            }
+            catch (AmazonS3Exception taken) when (taken.StatusCode == HttpStatusCode.Conflict)
+            {
+                await s3.ListObjectsV2Async(look, ct); // succeeds if another replica was first, and fails if another account was
+            }
         }
     }
 
@@ -72,17 +86,41 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
     public async Task PutFileAsync(string key, string path, string contentType, CancellationToken ct)
     {
         var bytes = new FileInfo(path).Length;
-        if (bytes > SinglePutBytes)
+        if (bytes <= PartBytes && PutsConditionally)
         {
-            await using FileStream file = new(
-                path,
-                new FileStreamOptions { BufferSize = 0, Options = FileOptions.Asynchronous | FileOptions.SequentialScan }
-            );
-            await PutStreamAsync(key, file, null, ct); // files of this size are not served: their type does not matter
+            try
+            {
+                await PutWholeAsync("*");
+                return;
+            }
+            catch (AmazonS3Exception exception) when (exception.StatusCode == HttpStatusCode.PreconditionFailed)
+            {
+                return; // the SDK repeated a PUT after its response was lost
+            }
+            catch (AmazonS3Exception exception) when (IsUnsupported(exception))
+            {
+                PutsConditionally = false;
+            }
+        }
+
+        if (await SizeAsync(key, ct) is not null)
+        {
             return;
         }
 
-        try
+        if (bytes <= PartBytes)
+        {
+            await PutWholeAsync(null);
+            return;
+        }
+
+        await using FileStream file = new(
+            path,
+            new FileStreamOptions { BufferSize = 0, Options = FileOptions.Asynchronous | FileOptions.SequentialScan }
+        );
+        await PutPartsAsync(key, contentType, file, new byte[PartBytesOf(bytes, PartBytes)], 0, ct);
+
+        async Task PutWholeAsync(string? ifNoneMatch)
         {
             await s3.PutObjectAsync(
                 new PutObjectRequest
@@ -91,16 +129,12 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
                     Key = key,
                     FilePath = path,
                     ContentType = contentType,
-                    IfNoneMatch = "*",
+                    IfNoneMatch = ifNoneMatch,
                     UseChunkEncoding = false,
                 },
                 ct
             );
             _written.Add(bytes);
-        }
-        catch (AmazonS3Exception exception) when (exception.StatusCode == HttpStatusCode.PreconditionFailed)
-        {
-            // The SDK repeated a PUT after its response was lost.
         }
     }
 
@@ -113,7 +147,7 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
                 BucketName = bucket.Name,
                 Key = key,
                 InputStream = body,
-                ContentType = "application/octet-stream",
+                ContentType = AnyContent,
                 UseChunkEncoding = false,
             },
             ct
@@ -233,6 +267,23 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
         // S3 accepts at most 1,000 keys per request.
         foreach (var batch in keys.Chunk(1000))
         {
+            if (!DeletesInBatches || !await TryDeleteBatchAsync(batch, ct))
+            {
+                ParallelOptions parallel = new() { MaxDegreeOfParallelism = DeletesAtATime, CancellationToken = ct };
+                await Parallel.ForEachAsync(batch, parallel, DeleteOneAsync);
+            }
+        }
+    }
+
+    /// <summary>Whether the store lacks an operation or a header. Stores differ in the status with which they say so.</summary>
+    private static bool IsUnsupported(AmazonS3Exception exception) =>
+        exception.StatusCode is HttpStatusCode.NotImplemented or HttpStatusCode.MethodNotAllowed
+        || exception.ErrorCode is "NotImplemented" or "InvalidArgument" or "InvalidRequest" or "MissingContentMD5";
+
+    private async Task<bool> TryDeleteBatchAsync(string[] batch, CancellationToken ct)
+    {
+        try
+        {
             await s3.DeleteObjectsAsync(
                 new DeleteObjectsRequest
                 {
@@ -242,6 +293,24 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
                 },
                 ct
             );
+            return true;
+        }
+        catch (AmazonS3Exception exception) when (IsUnsupported(exception))
+        {
+            DeletesInBatches = false;
+            return false;
+        }
+    }
+
+    private async ValueTask DeleteOneAsync(string key, CancellationToken ct)
+    {
+        try
+        {
+            await s3.DeleteObjectAsync(bucket.Name, key, ct);
+        }
+        catch (AmazonS3Exception exception) when (exception.ErrorCode == "NoSuchKey")
+        {
+            // Unlike S3, some stores report a missing object.
         }
     }
 
