@@ -1,8 +1,10 @@
+using System.Net.Security;
 using Amazon.S3;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Npgsql;
+using RabbitMQ.Client;
 
 namespace VideoPlatform.ServiceDefaults;
 
@@ -36,14 +38,17 @@ public static class Clients
             ApplicationName = builder.Environment.ApplicationName,
         };
         connection.MaxPoolSize = Math.Min(connection.MaxPoolSize, connections);
-        connection.Options =
-            $"{connection.Options} -c idle_in_transaction_session_timeout={_idleInTransaction.TotalMilliseconds:0}".TrimStart();
-        builder.AddNpgsqlDataSource(name, settings =>
-        {
-            settings.ConnectionString = connection.ConnectionString;
-            settings.DisableTracing = settings.DisableMetrics = !builder.ExportsTelemetry();
-            settings.DisableHealthChecks = true; // the same check follows, under the connection's name
-        });
+        builder.AddNpgsqlDataSource(
+            name,
+            settings =>
+            {
+                settings.ConnectionString = connection.ToPrimary().ConnectionString;
+                settings.DisableTracing = settings.DisableMetrics = !builder.ExportsTelemetry();
+                settings.DisableHealthChecks = true; // the same check follows, under the connection's name
+            },
+            source => source.BeginSessionsWith($"set idle_in_transaction_session_timeout = {_idleInTransaction.TotalMilliseconds:0}")
+        );
+        builder.Services.AddHostedService<DemotionWatch>();
         builder
             .Services.AddHealthChecks()
             .AddNpgSql(services => services.GetRequiredService<NpgsqlDataSource>(), name: name, timeout: _probeWithin);
@@ -54,7 +59,10 @@ public static class Clients
     /// <summary>Registers a RabbitMQ connection factory. The broker is not part of readiness: without it, the platform polls.</summary>
     public static WebApplicationBuilder AddRabbitMQ(this WebApplicationBuilder builder, string name)
     {
-        var address = Required(builder.Configuration, name);
+        // compose.yaml cannot choose between two addresses, so it passes both.
+        var address = builder.Configuration.GetConnectionString($"external_{name}") is { Length: > 0 } external
+            ? external
+            : Required(builder.Configuration, name);
         builder.AddRabbitMQClient(
             name,
             settings =>
@@ -66,6 +74,7 @@ public static class Clients
             },
             factory =>
             {
+                factory.VerifyHostName();
                 factory.AutomaticRecoveryEnabled = false; // the Broker class reconnects, and then reads what it missed
                 factory.RequestedHeartbeat = TimeSpan.FromSeconds(10);
                 factory.ClientProvidedName = builder.Environment.ApplicationName;
@@ -74,6 +83,13 @@ public static class Clients
         // It logs every lost connection as an error. The Broker class logs it once, as a warning.
         builder.Logging.AddFilter("RabbitMQ.Client", LogLevel.None);
         return builder;
+    }
+
+    /// <summary>For an amqps address, the client's default is to send the password to a server with any trusted certificate.</summary>
+    public static void VerifyHostName(this ConnectionFactory factory)
+    {
+        factory.Ssl.ServerName = factory.HostName;
+        factory.Ssl.AcceptablePolicyErrors = SslPolicyErrors.None;
     }
 
     /// <summary>Registers an <see cref="IAmazonS3"/> from the connection string of <see cref="S3Settings"/>.</summary>

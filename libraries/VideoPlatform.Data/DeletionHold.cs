@@ -16,6 +16,20 @@ public static class DeletionHold
     public static Task TakeAsync(NpgsqlConnection connection, CancellationToken ct) =>
         connection.ExecuteAsync("select pg_advisory_lock($1)", [Lock], ct);
 
+    /// <summary>Releases the lock before its connection returns to the pool.</summary>
+    public static async Task ReleaseAsync(NpgsqlConnection connection)
+    {
+        using CancellationTokenSource within = new(TimeSpan.FromSeconds(10));
+        try
+        {
+            await connection.ExecuteAsync("select pg_advisory_unlock_all()", [], within.Token);
+        }
+        catch (Exception exception) when (exception is NpgsqlException or InvalidOperationException or OperationCanceledException)
+        {
+            // The lock ends with its session.
+        }
+    }
+
     /// <summary>Whether the current transaction can delete objects. If so, a backup that begins waits for the transaction's end.</summary>
     public static Task<bool> AllowsAsync(NpgsqlConnection connection, CancellationToken ct) =>
         connection.ScalarAsync<bool>("select pg_try_advisory_xact_lock_shared($1)", [Lock], ct);

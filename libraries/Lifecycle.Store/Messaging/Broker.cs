@@ -87,7 +87,8 @@ public sealed partial class Broker(IConnectionFactory factory, TimeProvider time
         }
     }
 
-    private static async Task InstallAsync(IConnection connection, CancellationToken ct)
+    /// <summary>Declares the exchanges and queues of <see cref="Topology"/>.</summary>
+    public static async Task InstallAsync(IConnection connection, CancellationToken ct)
     {
         await using var channel = await connection.CreateChannelAsync(cancellationToken: ct);
         foreach (var exchange in Topology.Exchanges)

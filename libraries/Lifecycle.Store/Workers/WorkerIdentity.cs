@@ -104,7 +104,7 @@ public sealed class WorkerIdentity(NpgsqlDataSource source) : IAsyncDisposable
         await connection.DisposeAsync();
     }
 
-    /// <returns>False if the connection is lost.</returns>
+    /// <returns>False if the connection is lost, or leads to a former primary.</returns>
     private static async Task<bool> TryAsync(Func<NpgsqlConnection, Task> statement, NpgsqlConnection connection)
     {
         try
@@ -113,7 +113,9 @@ public sealed class WorkerIdentity(NpgsqlDataSource source) : IAsyncDisposable
             return true;
         }
         catch (Exception exception)
-            when (exception is NpgsqlException or InvalidOperationException && connection.State != ConnectionState.Open)
+            when (Outages.IsReadOnly(exception)
+                || (exception is NpgsqlException or InvalidOperationException && connection.State != ConnectionState.Open)
+            )
         {
             return false;
         }
