@@ -21,6 +21,7 @@ internal sealed class BackupArguments
         ["backup"] = ["--keep=", "--dry-run"],
         ["restore"] = ["--at=", "--replace", "--damaged", "--dry-run"],
         ["verify"] = ["--at=", "--content", "--repair", "--from="],
+        ["preflight"] = [],
     }.ToFrozenDictionary();
 
     private static readonly string[] _common = ["--state=", "--endpoints="];

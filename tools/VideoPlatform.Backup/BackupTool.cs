@@ -1,6 +1,8 @@
+using Amazon.S3;
 using Microsoft.Extensions.Configuration;
 using VideoPlatform.Backup.Backups;
 using VideoPlatform.Backup.Places;
+using VideoPlatform.Backup.Preflight;
 using VideoPlatform.Backup.Restoring;
 using VideoPlatform.Backup.Verifying;
 
@@ -27,6 +29,11 @@ internal static class BackupTool
         {
             BackupArguments line = new(arguments);
             var settings = LocalPlatformSettings.Apply(configuration, line);
+            if (line.Command == "preflight")
+            {
+                return await PreflightCommand.RunAsync(line, settings, output, ct);
+            }
+
             IBackupPlace PlaceOf(string place) => BackupPlace.Open(place, settings);
             if (line is { Command: "verify", Place: { } stored })
             {
@@ -52,7 +59,15 @@ internal static class BackupTool
             return Interrupted;
         }
         catch (Exception exception)
-            when (Outages.IsOutage(exception) || exception is IOException or InvalidDataException or UnauthorizedAccessException)
+            when (Outages.IsOutage(exception)
+                || exception
+                    is IOException
+                        or InvalidDataException
+                        or UnauthorizedAccessException
+                        or FormatException
+                        or AmazonS3Exception
+                        or PostgresException
+            )
         {
             await output.WriteLineAsync($"Failed: {exception.Message}");
             return CommandException.Failed;

@@ -15,24 +15,29 @@ internal static class LocalPlatformSettings
     /// <summary>Adds the settings of the platform in the state folder, unless the configuration itself names a platform.</summary>
     public static IConfiguration Apply(IConfiguration configuration, BackupArguments line)
     {
-        var folder = line.Value("--state") ?? (configuration.GetConnectionString("videodb") is null ? configuration[Setting] : null);
+        string[] naming = line.Command == "preflight" ? ["videodb", "postgres", "messaging", "storage"] : ["videodb"];
+        var folder = line.Value("--state")
+            ?? (naming.All(name => configuration.GetConnectionString(name) is null) ? configuration[Setting] : null);
         var endpoints = line.Value("--endpoints") ?? Path.Combine(folder ?? "", Endpoints);
-        return folder is null || !File.Exists(endpoints)
-            ? configuration
-            : new ConfigurationBuilder().AddConfiguration(configuration).AddInMemoryCollection(Read(folder, endpoints)).Build();
+        return new ConfigurationBuilder()
+            .AddInMemoryCollection(configuration.GetConnectionString("postgres") is { Length: > 0 } server ? DatabasesOf(server) : [])
+            .AddConfiguration(configuration)
+            .AddInMemoryCollection(folder is not null && File.Exists(endpoints) ? Read(folder, endpoints) : [])
+            .Build();
     }
 
-    private static IEnumerable<KeyValuePair<string, string?>> Read(string folder, string endpoints)
+    private static Dictionary<string, string?> DatabasesOf(string server) =>
+        PlatformDatabase.All.ToDictionary(each => $"ConnectionStrings:{each.Name}", string? (each) => $"{server};Database={each.Name}");
+
+    /// <summary>A server that a connection string has replaced has no address in the file.</summary>
+    private static Dictionary<string, string?> Read(string folder, string endpoints)
     {
         var addresses = JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(File.ReadAllText(endpoints))!;
-        string Address(string name) =>
-            addresses.TryGetValue(name, out var address)
-                ? address.ToString()
-                : throw new CommandException($"{endpoints} has no address of {name}. Start the platform with this version's ./run.");
+        Uri? Address(string name) => addresses.TryGetValue(name, out var address) ? new(address.ToString()) : null;
         string? Secret(string name) =>
             Path.Combine(folder, "secrets", name) is var file && File.Exists(file) ? File.ReadAllText(file) : null;
-        Uri postgres = new(Address("postgres"));
-        foreach (var database in PlatformDatabase.All)
+        Dictionary<string, string?> settings = [];
+        if (Address("postgres") is { } postgres)
         {
             NpgsqlConnectionStringBuilder connection = new()
             {
@@ -40,16 +45,22 @@ internal static class LocalPlatformSettings
                 Port = postgres.Port,
                 Username = "postgres",
                 Password = Secret("postgres-password"),
-                Database = database.Name,
             };
-            yield return new($"ConnectionStrings:{database.Name}", connection.ConnectionString);
+            settings = DatabasesOf(connection.ConnectionString);
         }
 
-        yield return new(
-            "ConnectionStrings:storage",
-            $"Endpoint={Address("minio")};AccessKey=videoplatform;SecretKey={Secret("storage-secret-key")}"
-        );
-        yield return new(PlatformStores.ChunkCredentialSetting, Secret("writer-credential"));
-        yield return new(PlatformStores.AccountSecretSetting, Secret("account-secret"));
+        if (Address("messaging") is { } broker)
+        {
+            settings["ConnectionStrings:messaging"] = $"amqp://guest:{Secret("messaging-password")}@{broker.Authority}";
+        }
+
+        if (Address("minio") is { OriginalString: var s3 })
+        {
+            settings["ConnectionStrings:storage"] = $"Endpoint={s3};AccessKey=videoplatform;SecretKey={Secret("storage-secret-key")}";
+        }
+
+        settings[PlatformStores.ChunkCredentialSetting] = Secret("writer-credential");
+        settings[PlatformStores.AccountSecretSetting] = Secret("account-secret");
+        return settings;
     }
 }

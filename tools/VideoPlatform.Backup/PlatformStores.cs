@@ -49,16 +49,16 @@ internal sealed class PlatformStores : IAsyncDisposable
     public string ConnectionStringOf(PlatformDatabase database) => ConnectionStringOf(database.Name);
 
     /// <summary>Opens a database of the platform's server. Each backup's statements can take any time.</summary>
-    public static NpgsqlDataSource Open(string connectionString) =>
-        NpgsqlDataSource.Create(
+    public static NpgsqlDataSource Open(string connectionString) => new NpgsqlDataSourceBuilder(
             new NpgsqlConnectionStringBuilder(connectionString)
             {
                 ApplicationName = "backup",
                 CommandTimeout = 0,
                 KeepAlive = 15,
-                Options = $"-c idle_in_transaction_session_timeout=0 -c lock_timeout={LockTimeout}",
             }
-        );
+                .ToPrimary()
+                .ConnectionString
+        ).BeginSessionsWith($"set idle_in_transaction_session_timeout = 0; set statement_timeout = 0; set lock_timeout = '{LockTimeout}'").Build();
 
     /// <summary>Opens the same platform again, after its databases were replaced.</summary>
     public PlatformStores Reopen() => new(_settings);
@@ -75,6 +75,7 @@ internal sealed class PlatformStores : IAsyncDisposable
     private string ConnectionStringOf(string name) =>
         _settings.GetConnectionString(name)
         ?? throw new CommandException(
-            $"ConnectionStrings:{name} is not set, and no platform of ./run was found. Start one, or name it with --state; see --help."
+            $"ConnectionStrings:{name} is not set, and no platform of ./run was found that bundles this store. "
+                + "Start one, or name it with --state; see --help."
         );
 }

@@ -6,6 +6,7 @@ using Microsoft.Extensions.Logging;
 using Npgsql;
 using Storage.Metadata;
 using VideoPlatform.Data;
+using VideoPlatform.ServiceDefaults;
 
 namespace VideoPlatform.Migrations;
 
@@ -26,14 +27,33 @@ public sealed record PlatformDatabase(string Name, Assembly Scripts, IReadOnlyLi
 
     public static IReadOnlyList<PlatformDatabase> All { get; } = [Videos, Chunks];
 
+    /// <summary>Connects to any database of the server. Hosted servers differ in which they have, and which they let a user open.</summary>
+    public static async Task<NpgsqlConnection> OpenServerAsync(string connectionString, CancellationToken ct)
+    {
+        var settings = new NpgsqlConnectionStringBuilder(connectionString) { Pooling = false }.ToPrimary();
+        // Not the wanted one first: after a failed login, PgBouncer refuses that database for 15 s.
+        Queue<string?> names = new(["postgres", settings.Database, "defaultdb", "template1"]);
+        while (true)
+        {
+            settings.Database = names.Dequeue();
+            NpgsqlConnection connection = new(settings.ConnectionString);
+            try
+            {
+                await connection.OpenAsync(ct);
+                return connection;
+            }
+            catch (PostgresException exception) when (names.Count > 0 && exception.SqlState != PostgresErrorCodes.InvalidPassword)
+            {
+                await connection.DisposeAsync();
+            }
+        }
+    }
+
     /// <summary>Creates the database if the server does not have it yet. Only in run mode, Aspire does this.</summary>
     public static async Task CreateAsync(string connectionString, CancellationToken ct)
     {
-        NpgsqlConnectionStringBuilder connection = new(connectionString);
-        var name = connection.Database!;
-        connection.Database = "postgres";
-        connection.Pooling = false;
-        await using var source = NpgsqlDataSource.Create(connection);
+        var name = new NpgsqlConnectionStringBuilder(connectionString).Database!;
+        await using var source = await OpenServerAsync(connectionString, ct);
         if (await source.ScalarAsync<bool>("select exists (select from pg_database where datname = $1)", [name], ct))
         {
             return;
@@ -79,8 +99,9 @@ public sealed record PlatformDatabase(string Name, Assembly Scripts, IReadOnlyLi
     }
 
     /// <summary>Roles belong to the whole server. Postgres refuses concurrent changes to the same role, so they are retried.</summary>
-    private static async Task SetRoleAsync(NpgsqlDataSource source, string role, string password, CancellationToken ct)
+    public static async Task SetRoleAsync(NpgsqlDataSource source, string role, string password, CancellationToken ct)
     {
+        var sent = VerifierOf(password);
         for (var attempt = 1; ; attempt++)
         {
             try
@@ -91,11 +112,16 @@ public sealed record PlatformDatabase(string Name, Assembly Scripts, IReadOnlyLi
                     : "create";
                 var statement = await connection.ScalarAsync<string>(
                     $"select format('{verb} role %I login password %L', $1::text, $2::text)",
-                    [role, VerifierOf(password)],
+                    [role, sent],
                     ct
                 );
                 await connection.ExecuteAsync(statement!, [], ct);
+                await JoinAsync(connection, role, ct);
                 return;
+            }
+            catch (PostgresException exception) when (sent != password && exception.MessageText.Contains("plaintext password"))
+            {
+                sent = password; // Neon accepts no verifier
             }
             catch (PostgresException exception)
                 when (exception.SqlState
@@ -107,6 +133,16 @@ public sealed record PlatformDatabase(string Name, Assembly Scripts, IReadOnlyLi
             {
                 await Task.Delay(TimeSpan.FromMilliseconds(50 * attempt), TimeProvider.System, ct);
             }
+        }
+    }
+
+    /// <summary>Makes an owner who is no superuser a member of the role, so that a restore can end the role's sessions.</summary>
+    private static async Task JoinAsync(NpgsqlConnection connection, string role, CancellationToken ct)
+    {
+        const string Grant = "select format('grant %I to %I', $1::text, current_user) where not pg_has_role($1::name, 'usage')";
+        if (await connection.ScalarAsync<string>(Grant, [role], ct) is { } statement)
+        {
+            await connection.ExecuteAsync(statement, [], ct);
         }
     }
 

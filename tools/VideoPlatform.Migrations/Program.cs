@@ -3,6 +3,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
 using Npgsql;
 using VideoPlatform.Migrations;
+using VideoPlatform.ServiceDefaults;
 
 var configuration = new ConfigurationBuilder().AddEnvironmentVariables().AddCommandLine(args).Build();
 using var logs = LoggerFactory.Create(logging =>
@@ -17,6 +18,6 @@ foreach (var database in PlatformDatabase.All)
     var connection = Required($"ConnectionStrings:{database.Name}");
     await PlatformDatabase.CreateAsync(connection, CancellationToken.None);
     // Without a timeout, because building an index takes as long as its table is large.
-    await using var source = NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder(connection) { CommandTimeout = 0 });
+    await using var source = NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder(connection) { CommandTimeout = 0 }.ToPrimary());
     await database.PrepareAsync(source, role => Required($"Roles:{role}"), logs, CancellationToken.None);
 }

@@ -93,7 +93,10 @@ internal sealed class PointInTime : IAsyncDisposable
 
         foreach (var hold in _holds)
         {
-            await hold.DisposeAsync(); // the pool's reset of the session releases the lock
+            await using (hold)
+            {
+                await DeletionHold.ReleaseAsync(hold);
+            }
         }
     }
 }

@@ -42,7 +42,7 @@ internal static partial class PostgresInstallations
     }
 
     /// <returns>The major version, or 0 if the program does not run.</returns>
-    private static async Task<int> VersionAsync(string file, CancellationToken ct)
+    public static async Task<int> VersionAsync(string file, CancellationToken ct)
     {
         try
         {

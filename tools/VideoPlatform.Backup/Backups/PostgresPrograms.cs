@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using VideoPlatform.ServiceDefaults;
 
 namespace VideoPlatform.Backup.Backups;
 
@@ -43,7 +44,7 @@ internal static class PostgresPrograms
     )
     {
         NpgsqlConnectionStringBuilder connection = new(connectionString);
-        var version = await VersionAsync(connectionString, ct);
+        var (host, port, version) = await FindPrimaryAsync(connectionString, ct);
         ProcessStartInfo start = new(await PostgresInstallations.FindAsync(program, version, PostgresInstallations.Folders, ct), arguments)
         {
             RedirectStandardInput = true,
@@ -52,12 +53,12 @@ internal static class PostgresPrograms
             // Not as arguments, which every user of the machine can read.
             Environment =
             {
-                ["PGHOST"] = connection.Host,
-                ["PGPORT"] = connection.Port.ToString(),
+                ["PGHOST"] = host,
+                ["PGPORT"] = port.ToString(),
                 ["PGUSER"] = connection.Username,
                 ["PGPASSWORD"] = connection.Password,
                 ["PGDATABASE"] = connection.Database,
-                ["PGSSLROOTCERT"] = connection.RootCertificate,
+                ["PGSSLROOTCERT"] = connection.RootCertificate ?? DefaultRoots(connection.SslMode, version),
                 ["PGSSLMODE"] = ModeOf(connection.SslMode),
             },
         };
@@ -91,12 +92,23 @@ internal static class PostgresPrograms
             _ => mode.ToString().ToLowerInvariant(),
         };
 
-    /// <returns>The server's major version.</returns>
-    private static async Task<int> VersionAsync(string connectionString, CancellationToken ct)
+    /// <summary>Npgsql trusts the system's authorities by default. libpq does so only on request, from version 16 on.</summary>
+    private static string? DefaultRoots(SslMode mode, int version) =>
+        mode == SslMode.VerifyFull
+        && version >= 16
+        && !File.Exists(Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".postgresql", "root.crt"))
+            ? "system"
+            : null;
+
+    private static async Task<(string? Host, int Port, int MajorVersion)> FindPrimaryAsync(string connectionString, CancellationToken ct)
     {
         // Not pooled, because a database with open connections cannot be renamed.
-        await using NpgsqlConnection server = new(new NpgsqlConnectionStringBuilder(connectionString) { Pooling = false }.ConnectionString);
+        await using NpgsqlConnection server = new(
+            new NpgsqlConnectionStringBuilder(connectionString) { Pooling = false }
+                .ToPrimary()
+                .ConnectionString
+        );
         await server.OpenAsync(ct);
-        return server.PostgreSqlVersion.Major;
+        return (server.Host, server.Port, server.PostgreSqlVersion.Major);
     }
 }

@@ -33,6 +33,8 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
             var copies = await Adaptation.AdaptVideosAsync(videos.Source, stores.Objects, manifest.Point, ct);
             var nodes = await stores.Chunks.ScalarAsync<string>("select coalesce(jsonb_agg(to_jsonb(n)), '[]')::text from nodes n", [], ct);
             await Adaptation.AdaptChunksAsync(chunks.Source, nodes!, copies, ct);
+            await RestoredDatabase.CheckSessionsAsync(stores.Videos, ct);
+            await RestoredDatabase.CheckSessionsAsync(stores.Chunks, ct);
             foreach (var database in (RestoredDatabase[])[chunks, videos])
             {
                 await output.WriteLineAsync($"The database that was replaced is kept as {await database.ReplaceCurrentAsync(ct)}.");
@@ -91,7 +93,8 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
     )
     {
         await using var dump = await backup.OpenAsync(place, manifest.File(Manifest.DumpOf(database)), ct);
-        var restored = await RestoredDatabase.CreateAsync(database, stores.ConnectionStringOf(database), dump, ct);
+        var other = stores.ConnectionStringOf(PlatformDatabase.All.First(each => each != database));
+        var restored = await RestoredDatabase.CreateAsync(database, stores.ConnectionStringOf(database), other, dump, ct);
         await output.WriteLineAsync($"Database {database.Name}: restored beside the current one");
         return restored;
     }
