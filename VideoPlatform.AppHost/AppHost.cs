@@ -10,54 +10,28 @@ RunMode.ExplainRefusedStart();
 var builder = DistributedApplication.CreateBuilder(RunOptions.Parse(args));
 builder.PrepareRun();
 
-var postgres = builder
-    .AddPostgres("postgres", password: builder.AddSecret("postgres-password", minLength: 22))
-    .WithExactImage()
-    .WithArgs("-c", "max_connections=300") // each replica of a service can open 8, Storage.Metadata 48
-    .WithDataVolume("postgres-data")
-    .RunAsProcess("postgres");
-var videodb = postgres.AddDatabase("videodb");
-var storagedb = postgres.AddDatabase("storagedb");
+// A connection string replaces each bundled server: docs/stores.md.
+var (videodb, storagedb) = builder.AddDatabases();
 var migrations = builder.AddMigrations(videodb, storagedb);
-var messaging = builder
-    .AddRabbitMQ("messaging", password: builder.AddSecret("messaging-password", minLength: 22))
-    .WithDataVolume("messaging-data")
-    .WithEnvironment("RABBITMQ_NODENAME", "messaging@localhost") // names the data's folder; Aspire sets it only for runs
-    .WithManagementPlugin()
-    .WithExactImage()
-    .WithUrlForEndpoint("management", url => url.DisplayText = "RabbitMQ management")
-    .RunAsProcess("rabbitmq");
-
-var accessKey = builder.AddParameter("storage-access-key", "videoplatform", publishValueAsDefault: true);
-var secretKey = builder.AddSecret("storage-secret-key", minLength: 22);
-var isCeph = builder.RunsProcesses() && !builder.HasPinnedStores; // Debian has no MinIO
-var minio = builder
-    .AddContainer("minio", "pgsty/silo")
-    .WithExactImage()
-    .WithArgs("server", "/data")
-    .WithEnvironment("MINIO_ROOT_USER", accessKey)
-    .WithEnvironment("MINIO_ROOT_PASSWORD", secretKey)
-    .WithVolume("minio-data", "/data")
-    .WithHttpEndpoint(targetPort: 9000, name: "api")
-    .WithHttpHealthCheck(isCeph ? "/" : "/minio/health/cluster", endpointName: "api")
-    .WithIconName("Archive")
-    .RunAsProcess(isCeph ? "s3" : "minio");
-var storage = builder.AddConnectionString(
-    "storage",
-    ReferenceExpression.Create($"Endpoint={minio.GetEndpoint("api")};AccessKey={accessKey};SecretKey={secretKey}")
-);
+var messaging = builder.AddMessaging();
+var storage = builder.AddStorage();
 
 IResourceBuilder<ProjectResource> WithStores(IResourceBuilder<ProjectResource> service, DatabaseAccess database) =>
-    service.WithDatabase(database).WithReference(messaging).WithReference(storage).WaitFor(minio);
+    service.WithDatabase(database).WithReference(messaging).WithStorage(storage);
 
 var accountSecret = builder.AddSecret("account-secret", minLength: 44);
 var uploadsDatabase = migrations.AddRole("upload-api", videodb);
 var uploads = builder.AddReplicas<Projects.Upload_Api>("upload-api", builder.Count("upload-api", 2), service =>
-    WithStores(service, uploadsDatabase).WithEnvironment("Accounts__Secret", accountSecret).WithFirstAdmin().WithIconName("CloudArrowUp")
+    WithStores(service, uploadsDatabase)
+        .WithEnvironment("Accounts__Secret", accountSecret)
+        .WithFirstAdmin()
+        .WithRegistration()
+        .WithPublicUrl()
+        .WithIconName("CloudArrowUp")
 );
 
 var live = builder.AddLiveStreams(service =>
-    WithStores(service, migrations.AddRole("live-api", videodb)).WithEnvironment("Accounts__Secret", accountSecret)
+    WithStores(service, migrations.AddRole("live-api", videodb)).WithEnvironment("Accounts__Secret", accountSecret).WithRegistration()
 );
 
 var chunksDatabase = migrations.AddRole("storage-metadata", storagedb);

@@ -32,7 +32,7 @@ internal static class ChunkStoreResources
             .WithUrlForEndpoint("http", url => url.DisplayText = "Chunk store");
         if (builder.ExecutionContext.IsPublishMode)
         {
-            metadata.WithEnvironment("Metadata__PublicUrl", builder.AddParameter("public-url")); // the gateway's
+            metadata.WithEnvironment("Metadata__PublicUrl", builder.PublicUrl());
         }
         else
         {

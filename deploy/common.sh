@@ -7,10 +7,10 @@ fail() {
   exit 1
 }
 
-# value NAME [DEFAULT]: from .env
+# value NAME [DEFAULT] [FILE]: from .env
 value() {
   local found
-  found=$(sed -n "s/^$1=//p" .env 2> /dev/null | tail -n 1 | sed -E "s/^([\"'])(.*)\\1$/\\2/") || true
+  found=$(sed -n "s/^$1=//p" "${3:-.env}" 2> /dev/null | tail -n 1 | sed -E "s/[[:space:]]+\$//; s/^([\"'])(.*)\\1$/\\2/") || true
   echo "${found:-${!1:-${2:-}}}"
 }
 
@@ -36,6 +36,26 @@ replicas_variable() { grep -oFw "$(tr a-z- A-Z_ <<< "$1")_REPLICAS" <(grep -v '^
 count_workers() {
   WORKERS_PER_MACHINE=$(value WORKERS_PER_MACHINE "$(value PROCESSING_WORKER_REPLICAS 1)")
   export WORKERS_PER_MACHINE
+}
+
+# is_replaced SERVICE: whether .env names another server instead of this bundled one.
+is_replaced() {
+  case $1 in
+    postgres) [[ -n $(value POSTGRES_SERVER) ]] ;;
+    messaging) [[ -n $(value MESSAGING_CONNECTION) ]] ;;
+    minio) grep -qiE '(^|;) *Endpoint *=' <<< "$(value STORAGE_CONNECTION)" ;;
+    *) false ;;
+  esac
+}
+
+# Checks the stores of .env, and creates the folder for their certificate authorities, which the containers mount.
+prepare_stores() {
+  (umask 022 && mkdir -p authorities)
+  is_replaced postgres || return 0
+  # Every service receives POSTGRES_SERVER.
+  if grep -qiE '://|(^|;) *(password|pwd|psw) *=' <<< "$(value POSTGRES_SERVER)" || [[ $(value POSTGRES_ACCOUNT) != *=* ]]; then
+    fail "Postgres takes two lines in $PWD/.env: POSTGRES_SERVER='Host=...;Port=...' and POSTGRES_ACCOUNT='Username=...;Password=...'"
+  fi
 }
 
 # A bridge borrows the lowest MAC address of its containers, unless it is given one. When that container is removed, the others send to an address that no
@@ -109,6 +129,7 @@ set_if_missing() { grep -q "^$1=" .env || put "$1" "$2"; }
 add_missing_settings() {
   local name default
   [[ -e .env ]] || fail "The platform was not started from this folder yet: deploy/start HOST"
+  ! grep -q ^WEB_SECRET= .env || set_if_missing REGISTRATION open # an upgrade does not change who can register
   while IFS='=' read -r name default; do
     set_if_missing "$name" "${default:-$(openssl rand -hex 24)}"
   done < <(grep '^[A-Z]' .env.example)

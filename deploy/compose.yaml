@@ -19,6 +19,8 @@ services:
     image: docker.io/library/postgres:18.3
     mem_limit: ${POSTGRES_MEMORY:-2g}
     command: ["-c", "max_connections=300"]
+    deploy:
+      replicas: ${POSTGRES_COUNT:-1}
     volumes: ["postgres-data:/var/lib/postgresql"]
     environment:
       POSTGRES_HOST_AUTH_METHOD: "scram-sha-256"
@@ -30,6 +32,8 @@ services:
     <<: *any
     image: docker.io/library/rabbitmq:4.3.6-management
     mem_limit: ${MESSAGING_MEMORY:-1g}
+    deploy:
+      replicas: ${MESSAGING_COUNT:-1}
     volumes: ["messaging-data:/var/lib/rabbitmq"]
     environment:
       RABBITMQ_DEFAULT_USER: "guest"
@@ -41,10 +45,13 @@ services:
     image: docker.io/pgsty/silo:RELEASE.2026-11-12T00-00-00Z
     mem_limit: ${MINIO_MEMORY:-2g}
     command: ["server", "/data"]
+    deploy:
+      replicas: ${MINIO_COUNT:-1}
     volumes: ["minio-data:/data"]
     environment:
       MINIO_ROOT_USER: "${STORAGE_ACCESS_KEY}"
       MINIO_ROOT_PASSWORD: "${STORAGE_SECRET_KEY}"
+      MINIO_API_STALE_UPLOADS_EXPIRY: "744h"
 
   gateway:
     <<: *service
@@ -78,10 +85,10 @@ services:
       args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=VideoPlatform.Migrations"]
     restart: on-failure
     mem_limit: ${MIGRATIONS_MEMORY:-512m}
-    volumes: ["migrations-tmp:/tmp"]
+    volumes: ["migrations-tmp:/tmp", "./authorities:/authorities:ro"]
     environment:
       OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
-      ConnectionStrings__videodb: "Host=postgres;Port=5432;Username=postgres;Password=${POSTGRES_PASSWORD};Database=videodb"
+      ConnectionStrings__videodb: "${POSTGRES_SERVER:-Host=postgres;Port=5432};Username=postgres;Password=${POSTGRES_PASSWORD};${POSTGRES_ACCOUNT:-};Database=videodb"
       VIDEODB_HOST: "postgres"
       VIDEODB_PORT: "5432"
       VIDEODB_USERNAME: "postgres"
@@ -89,7 +96,7 @@ services:
       VIDEODB_URI: "postgresql://postgres:${POSTGRES_PASSWORD}@postgres:5432/videodb"
       VIDEODB_JDBCCONNECTIONSTRING: "jdbc:postgresql://postgres:5432/videodb"
       VIDEODB_DATABASENAME: "videodb"
-      ConnectionStrings__storagedb: "Host=postgres;Port=5432;Username=postgres;Password=${POSTGRES_PASSWORD};Database=storagedb"
+      ConnectionStrings__storagedb: "${POSTGRES_SERVER:-Host=postgres;Port=5432};Username=postgres;Password=${POSTGRES_PASSWORD};${POSTGRES_ACCOUNT:-};Database=storagedb"
       STORAGEDB_HOST: "postgres"
       STORAGEDB_PORT: "5432"
       STORAGEDB_USERNAME: "postgres"
@@ -113,23 +120,27 @@ services:
     mem_limit: ${UPLOAD_API_MEMORY:-2g}
     deploy:
       replicas: ${UPLOAD_API_REPLICAS:-1}
-    volumes: ["upload-api-tmp:/tmp"]
+    volumes: ["upload-api-tmp:/tmp", "./authorities:/authorities:ro"]
     environment:
       OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
       ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
       HTTP_PORTS: "8080"
-      ConnectionStrings__videodb: "Host=postgres;Port=5432;Username=upload_api;Password=${UPLOAD_API_DATABASE_PASSWORD};Database=videodb"
+      ConnectionStrings__videodb: "${POSTGRES_SERVER:-Host=postgres;Port=5432};Username=upload_api;Password=${UPLOAD_API_DATABASE_PASSWORD};Database=videodb"
       ConnectionStrings__messaging: "amqp://guest:${MESSAGING_PASSWORD}@messaging:5672"
+      ConnectionStrings__external_messaging: "${MESSAGING_CONNECTION:-}"
       MESSAGING_HOST: "messaging"
       MESSAGING_PORT: "5672"
       MESSAGING_USERNAME: "guest"
       MESSAGING_PASSWORD: "${MESSAGING_PASSWORD}"
       MESSAGING_URI: "amqp://guest:${MESSAGING_PASSWORD}@messaging:5672"
-      ConnectionStrings__storage: "Endpoint=${STORAGE_URL:-http://minio:9000};AccessKey=${STORAGE_ACCESS_KEY};SecretKey=${STORAGE_SECRET_KEY}"
+      ConnectionStrings__storage: "Endpoint=${STORAGE_URL:-http://minio:9000};AccessKey=${STORAGE_ACCESS_KEY};SecretKey=${STORAGE_SECRET_KEY};${STORAGE_CONNECTION:-}"
       Accounts__Secret: "${ACCOUNT_SECRET}"
       Accounts__AdminEmail: "${ADMIN_EMAIL}"
       Accounts__AdminPassword: "${ADMIN_PASSWORD}"
+      Accounts__Registration: "${REGISTRATION:-open}"
+      Accounts__PublicUrl: "${PUBLIC_URL}"
       Gateway__Networks: "${GATEWAY_NETWORKS}"
+      Mail__Password: "${MAIL_PASSWORD:-}"
 
   live-api:
     <<: *service
@@ -141,7 +152,7 @@ services:
     mem_limit: ${LIVE_API_MEMORY:-512m}
     deploy:
       replicas: ${LIVE_API_REPLICAS:-1}
-    volumes: ["live-api-tmp:/tmp"]
+    volumes: ["live-api-tmp:/tmp", "./authorities:/authorities:ro"]
     environment:
       OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
       ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
@@ -149,15 +160,17 @@ services:
       Streams__IngestUrl: "${INGEST_URL}"
       Streams__IngestPullUrl: "rtmp://ingest:1935/live"
       Streams__PlaySecret: "${STREAM_PLAY_SECRET}"
-      ConnectionStrings__videodb: "Host=postgres;Port=5432;Username=live_api;Password=${LIVE_API_DATABASE_PASSWORD};Database=videodb"
+      ConnectionStrings__videodb: "${POSTGRES_SERVER:-Host=postgres;Port=5432};Username=live_api;Password=${LIVE_API_DATABASE_PASSWORD};Database=videodb"
       ConnectionStrings__messaging: "amqp://guest:${MESSAGING_PASSWORD}@messaging:5672"
+      ConnectionStrings__external_messaging: "${MESSAGING_CONNECTION:-}"
       MESSAGING_HOST: "messaging"
       MESSAGING_PORT: "5672"
       MESSAGING_USERNAME: "guest"
       MESSAGING_PASSWORD: "${MESSAGING_PASSWORD}"
       MESSAGING_URI: "amqp://guest:${MESSAGING_PASSWORD}@messaging:5672"
-      ConnectionStrings__storage: "Endpoint=${STORAGE_URL:-http://minio:9000};AccessKey=${STORAGE_ACCESS_KEY};SecretKey=${STORAGE_SECRET_KEY}"
+      ConnectionStrings__storage: "Endpoint=${STORAGE_URL:-http://minio:9000};AccessKey=${STORAGE_ACCESS_KEY};SecretKey=${STORAGE_SECRET_KEY};${STORAGE_CONNECTION:-}"
       Accounts__Secret: "${ACCOUNT_SECRET}"
+      Accounts__Registration: "${REGISTRATION:-open}"
       Gateway__Networks: "${GATEWAY_NETWORKS}"
 
   ingest:
@@ -187,12 +200,12 @@ services:
       args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Storage.Metadata"]
     mem_limit: ${STORAGE_METADATA_MEMORY:-512m}
     ports: ["127.0.0.1:${STORAGE_METADATA_PORT:-8090}:8080"]
-    volumes: ["storage-metadata-tmp:/tmp"]
+    volumes: ["storage-metadata-tmp:/tmp", "./authorities:/authorities:ro"]
     environment:
       OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
       ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
       HTTP_PORTS: "8080"
-      ConnectionStrings__storagedb: "Host=postgres;Port=5432;Username=storage_metadata;Password=${STORAGE_METADATA_DATABASE_PASSWORD};Database=storagedb"
+      ConnectionStrings__storagedb: "${POSTGRES_SERVER:-Host=postgres;Port=5432};Username=storage_metadata;Password=${STORAGE_METADATA_DATABASE_PASSWORD};Database=storagedb"
       Metadata__NodeCredential: "${NODE_CREDENTIAL}"
       Metadata__WriterCredential: "${WRITER_CREDENTIAL}"
       Metadata__OperatorCredential: "${OPERATOR_CREDENTIAL}"
@@ -320,19 +333,20 @@ services:
     mem_limit: ${PROCESSING_WORKER_MEMORY:-6g}
     deploy:
       replicas: ${PROCESSING_WORKER_REPLICAS:-1}
-    volumes: ["processing-worker-tmp:/tmp"]
+    volumes: ["processing-worker-tmp:/tmp", "./authorities:/authorities:ro"]
     environment:
       OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
       ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
       HTTP_PORTS: "8080"
-      ConnectionStrings__videodb: "Host=postgres;Port=5432;Username=processing_worker;Password=${PROCESSING_WORKER_DATABASE_PASSWORD};Database=videodb"
+      ConnectionStrings__videodb: "${POSTGRES_SERVER:-Host=postgres;Port=5432};Username=processing_worker;Password=${PROCESSING_WORKER_DATABASE_PASSWORD};Database=videodb"
       ConnectionStrings__messaging: "amqp://guest:${MESSAGING_PASSWORD}@messaging:5672"
+      ConnectionStrings__external_messaging: "${MESSAGING_CONNECTION:-}"
       MESSAGING_HOST: "messaging"
       MESSAGING_PORT: "5672"
       MESSAGING_USERNAME: "guest"
       MESSAGING_PASSWORD: "${MESSAGING_PASSWORD}"
       MESSAGING_URI: "amqp://guest:${MESSAGING_PASSWORD}@messaging:5672"
-      ConnectionStrings__storage: "Endpoint=${STORAGE_URL:-http://minio:9000};AccessKey=${STORAGE_ACCESS_KEY};SecretKey=${STORAGE_SECRET_KEY}"
+      ConnectionStrings__storage: "Endpoint=${STORAGE_URL:-http://minio:9000};AccessKey=${STORAGE_ACCESS_KEY};SecretKey=${STORAGE_SECRET_KEY};${STORAGE_CONNECTION:-}"
       STORAGE_METADATA_HTTP: "http://storage-metadata:8080"
       services__storage-metadata__http__0: "http://storage-metadata:8080"
       ChunkStore__MetadataUrl: "http://storage-metadata"
@@ -353,19 +367,20 @@ services:
     mem_limit: ${STREAMING_API_MEMORY:-1g}
     deploy:
       replicas: ${STREAMING_API_REPLICAS:-1}
-    volumes: ["streaming-api-tmp:/tmp"]
+    volumes: ["streaming-api-tmp:/tmp", "./authorities:/authorities:ro"]
     environment:
       OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
       ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
       HTTP_PORTS: "8080"
-      ConnectionStrings__videodb: "Host=postgres;Port=5432;Username=streaming_api;Password=${STREAMING_API_DATABASE_PASSWORD};Database=videodb"
+      ConnectionStrings__videodb: "${POSTGRES_SERVER:-Host=postgres;Port=5432};Username=streaming_api;Password=${STREAMING_API_DATABASE_PASSWORD};Database=videodb"
       ConnectionStrings__messaging: "amqp://guest:${MESSAGING_PASSWORD}@messaging:5672"
+      ConnectionStrings__external_messaging: "${MESSAGING_CONNECTION:-}"
       MESSAGING_HOST: "messaging"
       MESSAGING_PORT: "5672"
       MESSAGING_USERNAME: "guest"
       MESSAGING_PASSWORD: "${MESSAGING_PASSWORD}"
       MESSAGING_URI: "amqp://guest:${MESSAGING_PASSWORD}@messaging:5672"
-      ConnectionStrings__storage: "Endpoint=${STORAGE_URL:-http://minio:9000};AccessKey=${STORAGE_ACCESS_KEY};SecretKey=${STORAGE_SECRET_KEY}"
+      ConnectionStrings__storage: "Endpoint=${STORAGE_URL:-http://minio:9000};AccessKey=${STORAGE_ACCESS_KEY};SecretKey=${STORAGE_SECRET_KEY};${STORAGE_CONNECTION:-}"
       STORAGE_METADATA_HTTP: "http://storage-metadata:8080"
       services__storage-metadata__http__0: "http://storage-metadata:8080"
       ChunkStore__MetadataUrl: "http://storage-metadata"
@@ -393,6 +408,7 @@ services:
       Web__Secret: "${WEB_SECRET}"
       Web__IngestUrl: "${INGEST_URL}"
       Gateway__Networks: "${GATEWAY_NETWORKS}"
+      Oidc__ClientSecret: "${OIDC_CLIENT_SECRET:-}"
 
 volumes:
   postgres-data:

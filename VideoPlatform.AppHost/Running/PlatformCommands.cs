@@ -195,6 +195,11 @@ internal static class PlatformCommands
 
     private static async Task<ExecuteCommandResult> DeleteAllAsync(IDistributedApplicationBuilder builder, ExecuteCommandContext context)
     {
+        if (builder.HasExternalStore())
+        {
+            return CommandResults.Failure("A store is on your own server, which this command does not empty. Nothing was deleted.");
+        }
+
         var commands = context.Services.GetRequiredService<ResourceCommandService>();
         var notifications = context.Services.GetRequiredService<ResourceNotificationService>();
         var ct = context.CancellationToken;

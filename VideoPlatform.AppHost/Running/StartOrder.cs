@@ -29,7 +29,10 @@ internal static class StartOrder
                 var notifications = starting.Services.GetRequiredService<ResourceNotificationService>();
                 var waits = starting.Resource.Annotations.OfType<StartsAfterAnnotation>().ToList();
                 waits.ForEach(wait => starting.Resource.Annotations.Remove(wait)); // later starts are restarts
-                var others = waits.Select(wait => wait.Name).Where(name => model.Resources.Any(resource => resource.Name == name)).ToList();
+                var others = waits
+                    .Select(wait => wait.Name)
+                    .Where(name => model.Resources.Where(RunMode.Runs).Any(resource => resource.Name == name))
+                    .ToList();
                 if (others.Count == 0)
                 {
                     return;

@@ -27,6 +27,14 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         ["processing-worker"] = "6g",
     };
 
+    /// <summary>What deploy/compose computes, and optional secrets, which do not belong in the tracked settings.env.</summary>
+    private static readonly Dictionary<string, string[]> _furtherVariables = new(StringComparer.Ordinal)
+    {
+        ["processing-worker"] = ["Worker__WorkersPerMachine: \"${WORKERS_PER_MACHINE:-1}\""],
+        ["upload-api"] = ["Mail__Password: \"${MAIL_PASSWORD:-}\""],
+        ["web"] = ["Oidc__ClientSecret: \"${OIDC_CLIENT_SECRET:-}\""],
+    };
+
     /// <summary>The gateway's image also listens with TLS. Its plain port, where passwords could be read, is not published.</summary>
     private static readonly string[] _gatewayPorts = ["${HTTPS_PORT}:8443", "${HTTP_PORT}:8081"];
 
@@ -89,12 +97,18 @@ internal sealed partial class ComposeFile(JsonNode manifest)
                 Line($"  replicas: ${{{Variable(name)}_REPLICAS:-1}}"); // a port of the server can have only one container
             }
 
+            if (resource["build"] is null)
+            {
+                Line("deploy:");
+                Line($"  replicas: ${{{Variable(name)}_COUNT:-1}}"); // deploy/compose sets 0 if .env names another server
+            }
+
             AddList("ports", ports);
             AddList("volumes", VolumesOf(name, resource, volumes));
             AddEnvironment(resource);
-            if (name == "processing-worker")
+            foreach (var line in _furtherVariables.GetValueOrDefault(name, []))
             {
-                Line("  Worker__WorkersPerMachine: \"${WORKERS_PER_MACHINE:-1}\""); // from deploy/compose
+                Line($"  {line}");
             }
 
             _text.Append('\n');
@@ -114,6 +128,11 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         StringBuilder text = new(
             """
             # Copied into .env by deploy/start, which generates what is empty. Secrets consist of letters and digits.
+            # Optional: MAIL_PASSWORD, OIDC_CLIENT_SECRET, and your own servers instead of the bundled ones (docs/stores.md):
+            # POSTGRES_SERVER='Host=...;SSL Mode=VerifyFull'
+            # POSTGRES_ACCOUNT='Username=...;Password=...'
+            # MESSAGING_CONNECTION='amqps://USER:PASSWORD@HOST/VHOST'
+            # STORAGE_CONNECTION='Endpoint=https://...;Region=...;Bucket=...;AccessKey=...;SecretKey=...'
             HTTPS_PORT=443
             HTTP_PORT=80
             # With one worker of one slot, no video is processed during a live stream.
@@ -202,6 +221,9 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         [
             .. mounts.Select(mount => $"{mount.Volume}:{mount.Target}"),
             .. name == "gateway" ? (string[])["./private/certificates:/certificates:ro"] : [],
+            .. $"{resource["env"]}".Contains("ConnectionStrings__", StringComparison.Ordinal)
+                ? (string[])["./authorities:/authorities:ro"]
+                : [],
         ];
     }
 
@@ -223,9 +245,24 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         Line("environment:");
         foreach (var (variable, value) in environment)
         {
-            Line($"  {variable}: {Quote(Resolve(value!.GetValue<string>()))}");
+            Line($"  {variable}: {Quote(Replaceable(variable, Resolve(value!.GetValue<string>())))}");
+            if (variable == "ConnectionStrings__messaging")
+            {
+                Line("  ConnectionStrings__external_messaging: \"${MESSAGING_CONNECTION:-}\"");
+            }
         }
     }
+
+    /// <summary>
+    /// Lets .env name other servers. In a connection string, the last value of a key counts. podman-compose 1.0 has no nested defaults,
+    /// and prints all secrets if it merges files.
+    /// </summary>
+    private static string Replaceable(string variable, string value) =>
+        variable == "ConnectionStrings__storage"
+            ? $"{value};${{STORAGE_CONNECTION:-}}"
+            : value
+                .Replace("Host=postgres;Port=5432", "${POSTGRES_SERVER:-Host=postgres;Port=5432}", StringComparison.Ordinal)
+                .Replace("${POSTGRES_PASSWORD};", "${POSTGRES_PASSWORD};${POSTGRES_ACCOUNT:-};", StringComparison.Ordinal);
 
     /// <summary>Replaces references to other resources, such as <c>{postgres.bindings.tcp.port}</c>.</summary>
     private string Resolve(string text) => Reference().Replace(text, match => Resolve(match.Groups[1].Value.Split('.')));
@@ -235,6 +272,7 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         var resource = _resources[path[0]] ?? throw new InvalidOperationException($"The manifest has no resource {path[0]}.");
         return path[1..] switch
         {
+            ["value"] when path[0] == "registration" => "${REGISTRATION:-open}", // an older .env has none
             ["value"] when resource["type"]!.GetValue<string>() == "parameter.v0" => $"${{{Variable(path[0])}}}",
             ["value"] => Resolve(resource["value"]!.GetValue<string>()), // encoded for a URI: letters and digits stay as they are
             ["connectionString"] => Resolve(resource["connectionString"]!.GetValue<string>()),

@@ -7,8 +7,8 @@ public sealed class PackagesTests
 {
     [Theory]
     [InlineData("Aspire.Hosting.AppHost", "VideoPlatform.AppHost/AppHost.cs", "DistributedApplication.CreateBuilder")]
-    [InlineData("Aspire.Hosting.PostgreSQL", "VideoPlatform.AppHost/AppHost.cs", "AddPostgres(")]
-    [InlineData("Aspire.Hosting.RabbitMQ", "VideoPlatform.AppHost/AppHost.cs", "AddRabbitMQ(")]
+    [InlineData("Aspire.Hosting.PostgreSQL", "VideoPlatform.AppHost/Stores.cs", "AddPostgres(")]
+    [InlineData("Aspire.Hosting.RabbitMQ", "VideoPlatform.AppHost/Stores.cs", "AddRabbitMQ(")]
     [InlineData("Aspire.Npgsql", "VideoPlatform.ServiceDefaults/Clients.cs", "AddNpgsqlDataSource(")]
     [InlineData("Aspire.RabbitMQ.Client", "VideoPlatform.ServiceDefaults/Clients.cs", "AddRabbitMQClient(")]
     [InlineData("AWSSDK.S3", "libraries/Lifecycle.Store/Objects/ObjectStore.cs", "IAmazonS3")]
