@@ -9,7 +9,7 @@ RUN apt-get update && apt-get upgrade -y \
 
 ARG SITE
 COPY Servers/nginx-image/${SITE} /usr/local/bin/start
-COPY Servers/nginx-image/*.conf /etc/nginx/
+COPY Servers/nginx-image/*.conf Servers/nginx-image/settings.sh /etc/nginx/
 COPY Servers/nginx-image/tls /etc/nginx/tls
 COPY ${SITE}.conf.template /etc/nginx/site.conf.template
 
