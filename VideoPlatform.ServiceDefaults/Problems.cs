@@ -77,6 +77,9 @@ public static class Problems
         403,
         "This way to sign in or to recover an account is not enabled."
     );
+    public static readonly Problem TakenDown = new("taken-down", 403, "An admin has taken the video down. Only an admin can restore it.");
+    public static readonly Problem UnknownStream = new("unknown-stream", 404, "There is no such stream.");
+    public static readonly Problem UnknownReport = new("unknown-report", 404, "There is no such open report.");
     public static readonly Problem UnknownVideo = new("unknown-video", 404, "There is no such video.");
     public static readonly Problem UnknownSegment = new("unknown-segment", 404, "There is no such segment.");
     public static readonly Problem UnknownTrack = new("unknown-track", 404, "There is no such rendition.");
@@ -193,4 +196,5 @@ public static class Problems
         "The service is temporarily unavailable. Try again after Retry-After seconds."
     );
     public static readonly Problem InsufficientStorage = new("insufficient-storage", 507, "The configured storage budget is used up.");
+    public static readonly Problem StorageQuotaExceeded = new("storage-quota-exceeded", 507, "The account's storage quota is used up.");
 }

@@ -19,6 +19,13 @@ public static class ObjectKeys
     /// <param name="offset">The upload's length, including these bytes.</param>
     public static string Tail(Guid videoId, long lockToken, long offset) => $"{Video(videoId)}tail/{lockToken}-{offset}";
 
+    /// <summary>Whether an object holds uploaded bytes.</summary>
+    public static bool IsUploaded(Guid videoId, string key) =>
+        key == Source(videoId) || key.StartsWith($"{Video(videoId)}tail/", StringComparison.Ordinal);
+
+    /// <summary>The outputs of jobs that make no version of the video, such as transcodes.</summary>
+    public static string JobOutputs(Guid videoId) => $"{Outputs(videoId)}v0/";
+
     /// <summary>All outputs of all versions.</summary>
     public static string Outputs(Guid videoId) => $"{Video(videoId)}out/";
 

@@ -38,7 +38,7 @@ internal static class StreamMetadata
             }
             else if (
                 key.Equals(Visibility, StringComparison.OrdinalIgnoreCase)
-                && value.ToLowerInvariant() is ("private" or "unlisted" or "public") and var word
+                && VisibilityOf(value) is ("private" or "unlisted" or "public") and var word
                 && (normalized.GetValueOrDefault(Visibility), word) is not (("private", _) or ("unlisted", "public"))
             )
             {
@@ -54,4 +54,7 @@ internal static class StreamMetadata
         metadata.Where(pair => !IsEntitlement(pair.Key)).ToDictionary();
 
     public static bool IsEntitlement(string key) => key.Equals(Entitlement, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Only videos can be internal. A stream that asks for it must not be open.</summary>
+    private static string VisibilityOf(string value) => value.ToLowerInvariant() is not "internal" and var word ? word : "private";
 }

@@ -1,6 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using Lifecycle.Store.Moderation;
 using Lifecycle.Store.Objects;
+using Lifecycle.Store.Videos;
 using Live.Api.Ingest;
 using static Lifecycle.Store.Live.StreamTransitions;
 
@@ -80,8 +82,13 @@ public sealed record StreamBody(
     string? PlaybackUrl,
     Guid VideoId,
     string? RecordingError,
-    WorkflowBody Workflow
-);
+    WorkflowBody Workflow,
+    Takedown? Takedown
+)
+{
+    /// <summary>Only in an admin's list.</summary>
+    public AccountName? Owner { get; init; }
+}
 
 /// <param name="Next">The value of <c>after</c> for the next page; absent on the last page.</param>
 public sealed record StreamsBody(IReadOnlyList<StreamBody> Streams, string? Next);
@@ -114,7 +121,8 @@ internal sealed class StreamBodies(StreamKeys keys, IngestUrls urls, IOptions<Cd
                 stream.WorkflowAttempt,
                 stream.WorkflowError,
                 steps is null ? null : [.. steps.Select(StepOf)]
-            )
+            ),
+            stream.Takedown
         );
 
     private StepBody StepOf(StreamStep step) =>

@@ -1,3 +1,4 @@
+using Lifecycle.Store.Moderation;
 using Live.Api.Orchestration;
 using Microsoft.Extensions.Primitives;
 using VideoPlatform.Accounts;
@@ -26,7 +27,7 @@ internal static class StreamRoutes
         """;
 
     public static IServiceCollection AddStreams(this IServiceCollection services) =>
-        services.AddAccess().AddSingleton<StreamRequestReader>().AddSingleton<StreamBodies>();
+        services.AddAccess().AddSingleton<StreamRequestReader>().AddSingleton<StreamBodies>().AddSingleton<AccountNames>();
 
     public static void MapStreams(this IEndpointRouteBuilder routes)
     {
@@ -51,6 +52,7 @@ internal static class StreamRoutes
                 """
             )
             .Fails(400, "The body is invalid; the issues say why.", "Validation failed.", "streamId is required.")
+            .Fails(507, "The account cannot store a recording.", Problems.StorageQuotaExceeded.Title)
             .Fails(409, "The id belongs to another request.", "The stream exists already.", "streamId belongs to another request.");
         routes
             .MapPut(Path, UpdateAsync)
@@ -77,6 +79,7 @@ internal static class StreamRoutes
             .Describe("ListStreams", "List the caller's streams, newest first; a request without a query gets 405")
             .Query<int>("limit", "Maximum number of streams in the page: 1 to 100, by default 20.")
             .Query<string>("after", "The value of next from the previous page; omit it for the newest streams.")
+            .Query<string>("owner", "For admins: only the streams of the account with this id or email address.")
             .Returns<StreamsBody>(200, "A page.", $$"""{"streams":[{{StreamExample}} } }],"next":"launch-2026"}""")
             .Fails(400, "A parameter is invalid.", "Validation failed.", "limit must be between 1 and 100.")
             .Returns<MessageErrorBody>(405, "The request has no query.", """{"message":"GET not allowed. Expected POST, PUT."}""");
@@ -146,6 +149,11 @@ internal static class StreamRoutes
         if (outcome == Acceptance.Taken)
         {
             return new MessageResult(Status409Conflict, "The stream exists already.", ["streamId belongs to another request."]);
+        }
+
+        if (outcome == Acceptance.NoStorage)
+        {
+            return Problems.StorageQuotaExceeded.ToResult();
         }
 
         if (outcome == Acceptance.TooMany)
@@ -258,6 +266,7 @@ internal static class StreamRoutes
         IOptions<AccessOptions> access,
         StreamStore streams,
         StreamBodies bodies,
+        AccountNames names,
         CancellationToken ct
     )
     {
@@ -276,9 +285,13 @@ internal static class StreamRoutes
             return refusal;
         }
 
+        var isAdmin = caller is { IsAdmin: true };
+        var owner = isAdmin ? await names.ResolveAsync(Last(http.Request.Query["owner"]), ct) : caller?.UserId;
+
         // One more than the page shows, to find out whether there is a next page.
-        var rows = await streams.ListAsync(new(caller is { IsAdmin: true }, caller?.UserId), page.After, page.Size + 1, ct);
-        StreamBody[] shown = [.. rows.Take(page.Size).Select(stream => bodies.Of(stream, null))];
+        var rows = await streams.ListAsync(new(isAdmin && owner is null, owner), page.After, page.Size + 1, ct);
+        var ownerOf = await names.ReadAsync(isAdmin ? rows.Select(stream => stream.OwnerId) : [], ct);
+        StreamBody[] shown = [.. rows.Take(page.Size).Select(stream => bodies.Of(stream, null) with { Owner = ownerOf(stream.OwnerId) })];
         StreamsBody body = new(shown, rows.Count > page.Size ? shown[^1].StreamId : null);
         http.Response.Headers.CacheControl = "no-store";
         return PlainJson.Answer(body, StreamBodyJson.Default.StreamsBody, "application/json");

@@ -15,8 +15,11 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ["loginId"] = ("The login's id.", Problems.UnknownLogin),
         ["keyId"] = ("The API key's id.", Problems.UnknownApiKey),
         ["signingKeyId"] = ("The signing key's id.", Problems.UnknownSigningKey),
+        ["invitationId"] = ("The invitation's id.", Problems.UnknownInvitation),
         ["userId"] = ("The account's id.", Problems.UnknownUser),
         ["videoId"] = ("The video's id.", Problems.UnknownVideo),
+        ["streamId"] = ("The live stream's id.", Problems.UnknownStream),
+        ["reportId"] = ("The report's id.", Problems.UnknownReport),
         ["jobId"] = ("The job's id.", Problems.UnknownJob),
         ["name"] = ("The name of an output file, as in the playlist.", Problems.UnknownRoute),
         ["entryId"] = ("The entry's id.", Problems.UnknownDeadLetter),
@@ -49,7 +52,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
             name switch
             {
                 "partNumber" => typeof(int),
-                "name" => typeof(string),
+                "name" or "streamId" => typeof(string),
                 _ => typeof(Guid),
             }
         );
@@ -65,6 +68,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
             .. route.RoutePattern.Parameters.Select(parameter => _inPaths[parameter.Name].Unknown).OfType<Problem>(),
             .. If(takesJson || operation.Parameters.Contains(Parameters.Limit), Problems.InvalidField),
             .. operation.Problems,
+            .. If(operation.Problems.Contains(Problems.InsufficientStorage), Problems.StorageQuotaExceeded),
             .. If(operation.Security.Count > 0 && !metadata.Contains(StatusAccess.Who), Problems.Unauthorized),
             .. If(metadata.Contains(AccountAuthentication.AdminOnly), Problems.Forbidden),
             .. If(operation.Request is not null, Problems.MalformedBody),

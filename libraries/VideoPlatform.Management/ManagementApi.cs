@@ -4,11 +4,14 @@ using Lifecycle.Store.Monitoring;
 using Lifecycle.Store.Playback;
 using Lifecycle.Store.Webhooks;
 using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Audit;
 using VideoPlatform.Management.Events;
 using VideoPlatform.Management.Jobs;
 using VideoPlatform.Management.Limiting;
+using VideoPlatform.Management.Moderation;
 using VideoPlatform.Management.Monitoring;
 using VideoPlatform.Management.Playback;
+using VideoPlatform.Management.Usage;
 using VideoPlatform.Management.Videos;
 using VideoPlatform.Management.Webhooks;
 
@@ -20,6 +23,7 @@ public static class ManagementApi
     public static IServiceCollection AddManagement(this IServiceCollection services)
     {
         services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddJobStore().AddWebhookStore().AddMonitoringStore();
+        services.AddModeration().AddUsage().AddAudit();
         services.AddBodies(AccountJson.Default, VideoJson.Default, PlaybackBodyJson.Default, JobBodyJson.Default, WebhookBodyJson.Default);
         return services.AddAccounts().AddLimits().AddAccountEvents().AddVideoDeletion().AddVideos().AddJobs().AddWebhooks().AddMonitoring();
     }
@@ -40,6 +44,9 @@ public static class ManagementApi
         routes.MapPublicVideos();
         routes.MapPrivatePlayback();
         routes.MapJobs();
+        routes.MapModeration();
+        routes.MapUsage();
+        routes.MapAudit();
         routes.MapWebhooks();
         routes.MapMonitoring();
         routes.MapAccountEvents();

@@ -48,7 +48,7 @@ public sealed class BatchTests(SharedStore shared) : IClassFixture<SharedStore>,
         );
         Assert.All(await RunAsync(new { ids, set = new { visibility = "secret" } }), result =>
             Assert.Equal(
-                (400, "visibility must be public, unlisted or private."),
+                (400, "visibility must be public, unlisted, internal or private."),
                 (result.GetProperty("status").GetInt32(), result.GetProperty("detail").GetString())
             )
         );

@@ -59,6 +59,8 @@ public sealed class LargeTablesTests(Servers servers)
         "videos?status=failed",
         "videos?status=processing",
         "videos?status=deleted",
+        "videos?status=taken_down",
+        "usage",
         "videos?sort=created_at",
         "videos?sort=title",
         "videos?sort=-updated_at",

@@ -32,6 +32,32 @@ public sealed class StreamAccessTests(LiveFixture live) : IClassFixture<LiveFixt
     }
 
     [Fact]
+    public async Task An_admin_filters_by_owner_and_a_full_account_gets_no_stream()
+    {
+        var host = live.Host;
+        var (owner, full, admin) = (await host.AccountAsync(), await host.AccountAsync(), await host.AccountAsync(Role.Admin));
+        await live.Store.ExecuteAsync("insert into storage_quotas values ($1, 10), ($2, 10)", owner.Id, full.Id);
+        await live.Store.ExecuteAsync("insert into videos (id, state, owner_id, source_bytes) values ($1, 'FAILED', $1, 10)", full.Id);
+        var id = Requests.NewId();
+        Assert.Equal(507, (await host.PostAsync(Requests.Stream(id), full.Token)).Status);
+        Assert.Equal(202, (await host.PostAsync(Requests.Stream(id), owner.Token)).Status);
+        Assert.Equal(owner.Id, await live.Store.ScalarAsync<Guid>("select actor_id from audit_log where resource_id = $1", id));
+
+        var listed = await Poll.UntilAsync(
+            () => ListAsync(owner.Id, admin.Token),
+            streams => streams.Length == 1,
+            StreamRows.Within,
+            "the stream"
+        );
+        Assert.Equal(owner.Id, listed[0].GetProperty("owner").GetProperty("id").GetGuid());
+        Assert.Empty(await ListAsync(full.Id, admin.Token));
+        Assert.Empty(await ListAsync(owner.Id, full.Token));
+
+        async Task<JsonElement[]> ListAsync(Guid account, string token) =>
+            [.. (await host.GetAsync($"/streams?owner={account}", token)).Json.GetProperty("streams").EnumerateArray()];
+    }
+
+    [Fact]
     public async Task A_wrong_credential_is_refused_where_none_is_needed() =>
         Assert.Equal(401, (await live.Host.PostAsync(Requests.Stream(Requests.NewId()), "a.wrong.token")).Status);
 

@@ -46,6 +46,7 @@ public static class FinishedVideos
             insert into chunk_uploads (id, video_id, title) select id, id, 'Filled' from videos order by id limit 5000;
             insert into edge_copies (id, video_id) select id, id from videos where state = 'READY' order by id limit 5000;
             update videos set edge = true where id in (select video_id from edge_copies);
+            insert into video_usage select id, owner_id, false, source_bytes, 0, 0, now() + interval '30 days' from videos;
             insert into video_views (video_id, count) select id, 1 from videos;
             insert into workers (id, instance, slots) values ('worker-old', gen_random_uuid(), 1);
             insert into turns (owner, served) values ('left long ago', -1e9);

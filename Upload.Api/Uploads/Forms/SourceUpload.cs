@@ -41,6 +41,7 @@ internal sealed class SourceUpload(
         try
         {
             var early = FieldsOf(form, file, video); // refuses before the transfer, if the fields precede the file
+            await uploads.CheckRoomAsync(video.OwnerId, form.Length, ct);
             var use = video.Token is { } issued ? new UploadTokenUse(issued.Id, TimeSpan.Zero) : null;
             token = await uploads.BeginAsync(
                 video.Id,
@@ -110,10 +111,11 @@ internal sealed class SourceUpload(
     {
         var refusal = form.Fields.Read(video.Token, out var fields)
             ?? (
-                fields.Visibility != OwnerFields.Private ? null
-                : video.OwnerId is null ? "visibility can be private only with an account: only an owner can play a private video."
+                !OwnerFields.NeedsToken(fields.Visibility) ? null
+                : video.OwnerId is null
+                    ? $"visibility can be {fields.Visibility} only with an account: the owner's keys sign the playback tokens."
                 : file.Api == FormApi.VStack
-                    ? "visibility cannot be private, because storage nodes serve everyone. Name the file's field 'file'."
+                    ? $"visibility cannot be {fields.Visibility}, because storage nodes serve everyone. Name the file's field 'file'."
                 : null
             );
         return refusal is null ? fields : throw new BodyException(Problems.InvalidField, refusal);

@@ -4,7 +4,7 @@ using VideoPlatform.Management.Requests;
 namespace Upload.Api.Uploads.Sessions;
 
 /// <summary>The body of <c>POST /api/v1/uploads/initiate</c>.</summary>
-/// <param name="Visibility">public, unlisted or private.</param>
+/// <param name="Visibility">public, unlisted, internal or private.</param>
 public sealed record InitiateRequest(
     string? Filename,
     long? TotalSize,

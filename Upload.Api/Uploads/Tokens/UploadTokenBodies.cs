@@ -5,7 +5,7 @@ namespace Upload.Api.Uploads.Tokens;
 /// <param name="MaxBytes">The largest file. Default: the server's limit.</param>
 /// <param name="ExpiresIn">Seconds in which an upload can begin, 60 to 604800. Default: 3600.</param>
 /// <param name="Title">The video's title. Default: from the file name.</param>
-/// <param name="Visibility">public, unlisted or private. The token's holder can only choose a narrower one.</param>
+/// <param name="Visibility">public, unlisted, internal or private. The token's holder can only choose a narrower one.</param>
 [StrictBody]
 public sealed record UploadTokenRequest(
     long? MaxBytes = null,

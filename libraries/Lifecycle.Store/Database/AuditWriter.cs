@@ -27,10 +27,10 @@ public static class AuditWriter
         CancellationToken ct
     ) =>
         transaction.Connection.ExecuteAsync(
-            """
+            $"""
             insert into audit_log (actor_id, actor_email, address, action, resource_id, details)
-            select $1::uuid, (select email from users where id = $1::uuid), $2::inet, $3, $4,
-                coalesce(jsonb_object_agg(name, left(value, $7)), '{}')
+            select $1::uuid, {EmailSql(transaction.Actor)}, $2::inet, $3, $4,
+                coalesce(jsonb_object_agg(name, left(value, $7)), jsonb_build_object())
             from unnest($5::text[], $6::text[]) as detail (name, value) where value is not null
             """,
             [
@@ -51,4 +51,7 @@ public static class AuditWriter
         transaction.Actor = new(userId, transaction.Actor?.Address);
         return transaction;
     }
+
+    /// <summary>Workers act without an account, and have no right to read accounts.</summary>
+    private static string EmailSql(AuditActor? actor) => actor?.UserId is null ? "null" : "(select email from users where id = $1::uuid)";
 }

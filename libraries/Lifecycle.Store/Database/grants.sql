@@ -12,7 +12,9 @@ revoke update on audit_log from upload_api;
 -- Live streams: knows who calls, not their passwords, and changes no account.
 grant select (id, email, role, api_key_version, tier, daily_quota, created_at, closed_at, disabled_at) on users to live_api;
 grant select on logins to live_api;
-grant insert on audit_log to live_api;
+grant insert on audit_log to live_api, processing_worker;
+grant select on storage_quotas, account_usage, video_usage to live_api;
+grant select (video_id, kind, total_size) on upload_sessions to live_api;
 grant select, update (last_used_at) on api_keys to live_api;
 grant select, insert, update, delete on rate_buckets, streams, stream_steps, live_sessions, live_tracks, live_segments, live_recordings, outbox to live_api;
 grant select, update on workers to live_api;
@@ -26,7 +28,7 @@ grant select, insert, update, delete on
 grant select, delete on upload_sessions, upload_parts to processing_worker;
 grant update (idempotency_key) on upload_sessions to processing_worker;
 grant select, insert, update, delete on video_order, video_words to processing_worker;
-grant select on restorable_videos to processing_worker;
+grant select, insert on restorable_videos to processing_worker;
 grant select, delete on missing_copies to processing_worker;
 
 -- What a change of a video, job or stream tells the owner's webhooks; their addresses' secrets stay unread.

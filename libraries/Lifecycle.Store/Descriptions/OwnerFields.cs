@@ -4,7 +4,7 @@ namespace Lifecycle.Store.Descriptions;
 /// <param name="Title">Null until the owner sets one.</param>
 /// <param name="Language">A BCP 47 tag.</param>
 /// <param name="Metadata">A JSON object.</param>
-/// <param name="Visibility">public, unlisted or private.</param>
+/// <param name="Visibility">public, unlisted, internal or private.</param>
 public sealed record OwnerFields(
     string? Title,
     string Description,
@@ -18,11 +18,19 @@ public sealed record OwnerFields(
 
     public const string Unlisted = "unlisted";
 
+    /// <summary>For every account. Stored as private with a flag, so SQL that compares the column with private includes it.</summary>
+    public const string Internal = "internal";
+
     public const string Private = "private";
 
-    internal const string Columns = "v.title, v.description, v.tags, v.language, v.metadata::text, v.visibility";
+    /// <summary>SQL: the visibility of video <c>v</c>, as clients know it.</summary>
+    internal const string VisibilitySql = "case when v.is_internal then 'internal' else v.visibility end";
+
+    internal const string Columns = $"v.title, v.description, v.tags, v.language, v.metadata::text, {VisibilitySql}";
 
     private const string Untitled = "Untitled";
+
+    public static bool NeedsToken(string? visibility) => visibility is Private or Internal;
 
     /// <returns>The title, or else the name of the file without its extension.</returns>
     internal string TitleOr(string? fileName) => Title ?? (string.IsNullOrEmpty(fileName) ? Untitled : MediaExtensions.Remove(fileName));

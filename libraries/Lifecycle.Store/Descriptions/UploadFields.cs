@@ -15,9 +15,9 @@ public sealed record UploadFields(
         this == None
             ? Task.CompletedTask
             : connection.ExecuteAsync(
-                """
-                update videos set title = coalesce($2, title), description = coalesce($3, description), tags = coalesce($4, tags),
-                    visibility = coalesce($5, visibility)
+                $"""
+                update videos v set title = coalesce($2, title), description = coalesce($3, description), tags = coalesce($4, tags),
+                    visibility = coalesce($5, {OwnerFields.VisibilitySql})
                 where id = $1
                 """,
                 [videoId, Title, Description, Tags?.ToArray(), Visibility],

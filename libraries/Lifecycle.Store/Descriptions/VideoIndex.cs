@@ -36,13 +36,13 @@ public sealed class VideoIndex(LifecycleDatabase database)
         // Only the previous version, which can run beside this one, searches by the owner's mark and for words with accents.
         // A trigger takes rows without the mark =2 for that version's, and adds their videos to outdated_videos.
         await connection.ExecuteAsync(
-            """
+            $"""
             with kept as materialized (
                 select v.id, v.owner_id, v.updated_at, t.title,
                     setweight(to_tsvector('simple', t.title_words), 'A') || setweight(to_tsvector('simple', t.tag_words), 'B')
                         || to_tsvector('simple', t.description_words) || ts_delete(to_tsvector('simple', t.accented_words), 'x')
                         || t.file_words::tsvector
-                        || array_to_tsvector(array['=2', '@' || coalesce(v.owner_id::text, ''), '+' || v.visibility]
+                        || array_to_tsvector(array['=2', '@' || coalesce(v.owner_id::text, ''), '+' || {OwnerFields.VisibilitySql}]
                             || array(select '#' || tag from unnest(v.tags) tag)) as words
                 from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[])
                     t (id, title, title_words, tag_words, description_words, accented_words, file_words)

@@ -7,13 +7,23 @@ public sealed class VideoOptions
     public const string Section = "Videos";
 
     /// <summary>Who can see a video until its owner decides.</summary>
-    [AllowedValues("public", "unlisted", "private", ErrorMessage = "Videos:DefaultVisibility must be public, unlisted or private.")]
+    [AllowedValues(
+        "public",
+        "unlisted",
+        "internal",
+        "private",
+        ErrorMessage = "Videos:DefaultVisibility must be public, unlisted, internal or private."
+    )]
     public string DefaultVisibility { get; set; } = OwnerFields.Unlisted;
 
     /// <summary>The same for videos without an account, of which none can be private: no one could create a token for it.</summary>
-    internal string OwnerlessVisibility => DefaultVisibility == OwnerFields.Private ? OwnerFields.Unlisted : DefaultVisibility;
+    internal string OwnerlessVisibility => OwnerFields.NeedsToken(DefaultVisibility) ? OwnerFields.Unlisted : DefaultVisibility;
 
     /// <summary>How long a deleted video can be restored. Its files stay until then. 0: they are deleted immediately.</summary>
     [Range(0, 24 * 365, ErrorMessage = "Videos:UndoHours must be between 0 and 8760 (a year); 0 deletes immediately.")]
     public double UndoHours { get; set; } = 24;
+
+    /// <summary>How long an admin can restore a video that was taken down. Its files stay until then.</summary>
+    [Range(0, 3650, ErrorMessage = "Videos:TakedownDays must be between 0 and 3650; 0 deletes the files immediately.")]
+    public double TakedownDays { get; set; } = 30;
 }

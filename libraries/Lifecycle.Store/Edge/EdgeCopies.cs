@@ -64,6 +64,7 @@ public sealed class EdgeCopies(LifecycleDatabase database)
             await PlaceAsync(transaction, video, ct);
         }
 
+        await transaction.AuditAsync(isWanted ? "video.add_edge" : "video.remove_edge", videoId, ct);
         await transaction.CommitAsync(ct);
         return TransitionOutcome.Moved;
     }

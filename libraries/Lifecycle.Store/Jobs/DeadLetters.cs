@@ -1,3 +1,4 @@
+using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Transitions;
 
 namespace Lifecycle.Store.Jobs;
@@ -63,6 +64,7 @@ public sealed class DeadLetters(LifecycleDatabase database)
 
         await transaction.CloseTasksAsync([jobId], ct);
         await transaction.SweepAsync(videoId, ct);
+        await transaction.AuditAsync("job.give_up", jobId, ct);
         await transaction.CommitAsync(ct);
         return true;
     }
@@ -104,6 +106,12 @@ public sealed class DeadLetters(LifecycleDatabase database)
             );
             await transaction.Connection.ExecuteAsync("delete from dead_letters where job_id = $1", [job.Id], ct);
             await transaction.PermitAsync(job, runnable, ct);
+            await transaction.AuditAsync("job.retry", job.Id, ct);
+            if (job.Kind == JobKind.Transcode)
+            {
+                await transaction.EnforceStorageQuotaAsync(video.OwnerId, 1, ct);
+            }
+
             await transaction.CommitAsync(ct);
         }
 

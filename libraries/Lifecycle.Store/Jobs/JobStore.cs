@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Transitions;
 
 namespace Lifecycle.Store.Jobs;
@@ -163,6 +164,12 @@ public sealed class JobStore(LifecycleDatabase database)
             [jobId, dependsOn.ToArray()],
             ct
         );
+        await transaction.AuditAsync("job.create", jobId, [("video", $"{videoId}")], ct);
+        if (job.Kind == JobKind.Transcode)
+        {
+            await transaction.EnforceStorageQuotaAsync(video.OwnerId, 1, ct);
+        }
+
         await transaction.CommitAsync(ct);
         return (JobCreation.Created, jobId);
     }
@@ -245,6 +252,7 @@ public sealed class JobStore(LifecycleDatabase database)
             await transaction.PermitAsync(job, (int)runnable, ct);
         }
 
+        await transaction.AuditAsync("job.update", jobId, [("status", JobLifecycle.Table.NameAfter(job.State, trigger))], ct);
         await transaction.CommitAsync(ct);
         return new(outcome, JobLifecycle.Table.Next(job.State, trigger)!.Value);
     }
@@ -267,6 +275,7 @@ public sealed class JobStore(LifecycleDatabase database)
 
         await transaction.Connection.ExecuteAsync("delete from jobs where id = $1", [jobId], ct);
         await transaction.SweepAsync(videoId, ct);
+        await transaction.AuditAsync("job.delete", jobId, [("video", $"{videoId}")], ct);
         await transaction.CommitAsync(ct);
         return new(TransitionOutcome.Moved, job.State);
     }

@@ -14,6 +14,7 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
             'private' in (coalesce(s.metadata ->> 'visibility', ''), coalesce(v.visibility, '')), s.owner_id,
             case when l.held_until > now() then l.held_until end
         from streams s left join live_sessions l on l.stream_id = s.id left join videos v on v.id = s.video_id where s.id = $1
+            and s.taken_down_at is null
         """;
 
     private const string SegmentsSql = """

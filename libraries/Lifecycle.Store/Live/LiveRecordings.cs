@@ -1,6 +1,7 @@
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Transitions;
+using Lifecycle.Store.Videos;
 
 namespace Lifecycle.Store.Live;
 
@@ -83,6 +84,11 @@ public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOpt
             new(JobKind.Ingest, Version: 1),
             ct
         );
+        if (await connection.ScalarAsync<string>("select takedown_reason from streams where id = $1", [session.StreamId], ct) is { } reason)
+        {
+            await VideoStore.TakeDownAsync(transaction, session.VideoId, reason, TimeSpan.FromDays(options.Value.TakedownDays), ct);
+        }
+
         await CloseAsync(transaction, session, LiveSessionTrigger.Recorded, null, ct);
         await transaction.CommitAsync(ct);
         return true;

@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using Lifecycle.Store.Limiting;
+using Lifecycle.Store.Videos;
 
 namespace Lifecycle.Store.Live;
 
@@ -26,6 +28,9 @@ public enum Acceptance
 
     /// <summary>The caller has reached the limit of open streams or of requests per hour.</summary>
     TooMany,
+
+    /// <summary>The account's storage quota is used up.</summary>
+    NoStorage,
 }
 
 /// <summary>A stream as shown to its owner.</summary>
@@ -54,7 +59,8 @@ public sealed record StreamDetails(
     string? RecordingError,
     string? InputError,
     InputReport? Input,
-    DateTime? PlayableUntil
+    DateTime? PlayableUntil,
+    Takedown? Takedown
 );
 
 /// <param name="LeftAt"><see langword="null"/> for the current step.</param>
@@ -72,7 +78,8 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
         s.status_at, s.ready_at, s.live_at, s.ended_at, s.workflow_state, s.workflow_entered_at, s.workflow_attempt, s.workflow_error,
         s.playback_at, s.entitlement, s.video_id, l.recording_error, l.input_error, l.input_report::text,
         (select g.program_date_time + make_interval(secs => g.duration) from live_segments g
-            where g.stream_id = s.id order by g.sequence desc limit 1)
+            where g.stream_id = s.id order by g.sequence desc limit 1),
+        s.takedown_reason, s.taken_down_at
         """;
 
     /// <summary>
@@ -136,6 +143,12 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
             [request.StreamId],
             ct
         );
+        if (await StorageQuotas.RefusalAsync(transaction, ownerId, 1, ct) is not null)
+        {
+            return (Acceptance.NoStorage, at); // rolled back
+        }
+
+        await transaction.AuditAsync("stream.create", request.StreamId, ct);
         await faults.PassAsync(FaultPoint.StreamRequestBeforeCommit, ct);
         await transaction.CommitAsync(ct);
         await faults.PassAsync(FaultPoint.StreamRequestAfterCommit, ct);
@@ -245,6 +258,7 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
             row.GetNullable<string>(20),
             row.GetNullable<string>(21),
             row.GetNullable<string>(22) is { } report ? JsonSerializer.Deserialize(report, StreamJson.Default.InputReport) : null,
-            row.GetNullable<DateTime?>(23)
+            row.GetNullable<DateTime?>(23),
+            Takedown.Read(row, 24)
         );
 }

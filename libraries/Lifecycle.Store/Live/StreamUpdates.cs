@@ -1,3 +1,5 @@
+using Lifecycle.Store.Videos;
+
 namespace Lifecycle.Store.Live;
 
 /// <param name="Status">The stream's current status.</param>
@@ -41,12 +43,43 @@ public sealed class StreamUpdates(LifecycleDatabase database, StreamTransitions 
         }
 
         await ApplyAsync(transaction, stream, trigger, wanted, reason, ct);
+        await transaction.AuditAsync("stream.update", streamId, [("status", StreamLifecycle.Table.NameOf(wanted))], ct);
         var at = await StatusAtAsync(transaction, streamId, ct);
         await StreamTransitions.WakeAsync(transaction, stream, ct);
         await faults.PassAsync(FaultPoint.StreamUpdateBeforeCommit, ct);
         await transaction.CommitAsync(ct);
         await faults.PassAsync(FaultPoint.StreamUpdateAfterCommit, ct);
         return new(TransitionOutcome.Moved, wanted, at);
+    }
+
+    /// <summary>Ends a stream, hides it from viewers for good, and takes its recording down, now or when it is made.</summary>
+    /// <param name="undo">How long an admin can restore the recording.</param>
+    /// <returns>False if there is no such stream.</returns>
+    public async Task<bool> TakeDownAsync(string streamId, string reason, TimeSpan undo, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (await StreamTransitions.LockAsync(transaction, streamId, ct) is not { } stream)
+        {
+            return false;
+        }
+
+        if (TriggerOf(stream.Status, StreamStatus.Failed) is { } trigger)
+        {
+            await ApplyAsync(transaction, stream, trigger, StreamStatus.Failed, "Taken down by an admin.", ct);
+            await StreamTransitions.WakeAsync(transaction, stream, ct);
+        }
+
+        // Without playback_at, replicas of the previous release serve nothing either.
+        await transaction.Connection.ExecuteAsync(
+            "update streams set takedown_reason = $2, taken_down_at = coalesce(taken_down_at, now()), playback_at = null where id = $1",
+            [streamId, reason],
+            ct
+        );
+        await VideoStore.TakeDownAsync(transaction, stream.VideoId, reason, undo, ct);
+        await VideoStore.CloseReportsAsync(transaction, stream.VideoId, ct);
+        await transaction.AuditAsync("stream.take_down", streamId, [("reason", reason)], ct);
+        await transaction.CommitAsync(ct);
+        return true;
     }
 
     private static StreamTrigger? TriggerOf(StreamStatus from, StreamStatus wanted) =>

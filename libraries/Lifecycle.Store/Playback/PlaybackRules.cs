@@ -8,11 +8,17 @@ namespace Lifecycle.Store.Playback;
 public sealed record PrivateMedia(Guid? OwnerId, string Id, string? StreamId = null)
 {
     /// <summary>SQL: what <see cref="Read"/> needs of video <c>v</c>.</summary>
-    internal const string VideoSql = "v.visibility = 'private', v.owner_id, (select s.id from streams s where s.video_id = v.id)";
+    internal const string VideoSql =
+        "case when v.visibility = 'private' then v.is_internal end, v.owner_id, (select s.id from streams s where s.video_id = v.id)";
+
+    /// <summary>Whether every account can get a token.</summary>
+    public bool IsInternal { get; init; }
 
     /// <returns>Null if the video is not private.</returns>
     internal static PrivateMedia? Read(Guid videoId, NpgsqlDataReader row, int column) =>
-        row.GetBoolean(column) ? new(row.GetNullable<Guid?>(column + 1), $"{videoId}", row.GetNullable<string>(column + 2)) : null;
+        row.GetNullable<bool?>(column) is { } isInternal
+            ? new(row.GetNullable<Guid?>(column + 1), $"{videoId}", row.GetNullable<string>(column + 2)) { IsInternal = isInternal }
+            : null;
 }
 
 /// <summary>What a valid token allows its bearer.</summary>
@@ -41,6 +47,7 @@ public static class PlaybackRules
         var latest = (now + _clockSkew).ToUnixTimeSeconds();
         return claims.Sub is { } subject
             && (subject == media.Id || subject == media.StreamId)
+            && (claims.WhileInternal != true || media.IsInternal)
             && claims.Exp > now.ToUnixTimeMilliseconds() / 1000.0
             && claims.Exp <= latest + MaxLife.TotalSeconds
             && (claims.Nbf is null || claims.Nbf <= latest)

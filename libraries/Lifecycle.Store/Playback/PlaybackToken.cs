@@ -14,6 +14,7 @@ namespace Lifecycle.Store.Playback;
 /// <param name="Cidr">Networks or addresses of viewers.</param>
 /// <param name="Referrer">Hosts whose pages may play the video. <c>*.example.com</c> stands for all hosts below a domain.</param>
 /// <param name="Download">Whether the files that transcode jobs made of the video may be downloaded.</param>
+/// <param name="WhileInternal">Marks a member's token, which ends when the video becomes private.</param>
 public sealed record PlaybackClaims(
     string? Sub,
     double? Exp,
@@ -21,7 +22,8 @@ public sealed record PlaybackClaims(
     int? MaxHeight = null,
     [property: JsonConverter(typeof(OneOrMany))] IReadOnlyList<string>? Cidr = null,
     [property: JsonConverter(typeof(OneOrMany))] IReadOnlyList<string>? Referrer = null,
-    bool? Download = null
+    bool? Download = null,
+    bool? WhileInternal = null
 );
 
 [JsonSourceGenerationOptions(

@@ -34,6 +34,11 @@ public sealed class SigningKeyStore(LifecycleDatabase database)
             Map,
             ct
         );
+        if (key is not null)
+        {
+            await transaction.AuditAsync("signing_key.create", key.Id, ct);
+        }
+
         await transaction.CommitAsync(ct);
         return key;
     }
@@ -42,8 +47,20 @@ public sealed class SigningKeyStore(LifecycleDatabase database)
         await database.Source.ListAsync($"select {Columns} from signing_keys where owner_id = $1 order by id", [ownerId], Map, ct);
 
     /// <returns>False if the account has no such key.</returns>
-    public async Task<bool> RevokeAsync(Guid ownerId, Guid keyId, CancellationToken ct) =>
-        await database.Source.ExecuteAsync("delete from signing_keys where id = $1 and owner_id = $2", [keyId, ownerId], ct) == 1;
+    public async Task<bool> RevokeAsync(Guid ownerId, Guid keyId, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (
+            await transaction.Connection.ExecuteAsync("delete from signing_keys where id = $1 and owner_id = $2", [keyId, ownerId], ct) == 0
+        )
+        {
+            return false;
+        }
+
+        await transaction.AuditAsync("signing_key.revoke", keyId, ct);
+        await transaction.CommitAsync(ct);
+        return true;
+    }
 
     /// <summary>Finds the key with which the platform signs the account's tokens.</summary>
     public Task<SigningKey?> FindPlatformKeyAsync(Guid ownerId, CancellationToken ct) =>

@@ -1,3 +1,4 @@
+using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Transitions;
 using Lifecycle.Store.Webhooks;
@@ -68,6 +69,11 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
         )
         {
             return OpenOutcome.KeyUsed;
+        }
+
+        if (session.Kind != UploadKind.Final)
+        {
+            await transaction.EnforceStorageQuotaAsync(session.OwnerId, 0, ct);
         }
 
         await transaction.CommitAsync(ct);

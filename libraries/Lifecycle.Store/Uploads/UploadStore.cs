@@ -35,6 +35,9 @@ public sealed record SourceHashes(byte[]? Sha256, byte[]? Xxh128 = null)
 /// </summary>
 public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOptions<LeaseOptions> leases, IOptions<VideoOptions> videos)
 {
+    /// <summary>What a form is assumed to have at most besides its file.</summary>
+    private const int FormOverheadBytes = 1 << 20;
+
     public TimeSpan Lease => leases.Value.Lease;
 
     public TimeSpan HeartbeatInterval => leases.Value.HeartbeatInterval;
@@ -42,6 +45,14 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
     /// <summary>Whether the id belongs to a video, including deleted ones.</summary>
     public Task<bool> IsTakenAsync(Guid videoId, CancellationToken ct) =>
         database.Source.ScalarAsync<bool>("select exists (select from videos where id = $1)", [videoId], ct);
+
+    /// <summary>Refuses a form that cannot fit before its transfer. The exact size is checked when it has arrived.</summary>
+    /// <exception cref="StorageQuotaException">The account has no room.</exception>
+    public async Task CheckRoomAsync(Guid? ownerId, long? formBytes, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        await transaction.EnforceStorageQuotaAsync(ownerId, Math.Max(1, (formBytes ?? 0) - FormOverheadBytes), ct);
+    }
 
     /// <summary>Begins an upload whose fields are not known yet.</summary>
     public Task<long> BeginAsync(
@@ -158,6 +169,8 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
             async transaction =>
             {
                 await fields.StoreAsync(transaction.Connection, videoId, ct);
+                var ownerId = await transaction.Connection.ScalarAsync<Guid?>("select owner_id from videos where id = $1", [videoId], ct);
+                await transaction.EnforceStorageQuotaAsync(ownerId, 0, ct);
                 return true;
             },
             ct
@@ -189,6 +202,11 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
         if (outcome == TransitionOutcome.Moved && !await with(transaction))
         {
             return TransitionOutcome.Missing;
+        }
+
+        if (outcome == TransitionOutcome.Moved)
+        {
+            await transaction.AuditAsync("video.upload", videoId, [("owner", video.OwnerId?.ToString())], ct);
         }
 
         await transaction.CommitAsync(ct);

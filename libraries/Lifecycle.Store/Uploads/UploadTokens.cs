@@ -40,6 +40,8 @@ public sealed class UploadTokenException(bool isBusy)
 /// </summary>
 public sealed class UploadTokens(LifecycleDatabase database)
 {
+    private const string MayUpload = "u.closed_at is null and u.disabled_at is null and u.role <> 'viewer'";
+
     private const string Columns =
         "t.id, t.owner_id, t.max_bytes, t.title, t.visibility, t.created_at, t.expires_at, t.video_id, t.description, t.tags";
 
@@ -61,7 +63,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
             $"""
             insert into upload_tokens as t (id, owner_id, hash, max_bytes, title, visibility, expires_at, kept_until, description, tags)
             select $1, u.id, $3, $4, $5, $6, now() + $7, now() + $7, $9, $10 from users u
-            where u.id = $2 and u.closed_at is null
+            where u.id = $2 and {MayUpload}
             and (select count(*) from (select from upload_tokens o where o.owner_id = u.id and o.expires_at > now() limit $8) open) < $8
             returning {Columns}
             """,
@@ -80,6 +82,11 @@ public sealed class UploadTokens(LifecycleDatabase database)
             Map,
             ct
         );
+        if (token is not null)
+        {
+            await transaction.AuditAsync("upload_token.create", token.Id, ct);
+        }
+
         await transaction.CommitAsync(ct);
         return token;
     }
@@ -91,7 +98,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
         database.Source.FirstAsync(
             $"""
             select {Columns} from upload_tokens t join users u on u.id = t.owner_id
-            where t.hash = $1 and t.kept_until > now() and u.closed_at is null
+            where t.hash = $1 and t.kept_until > now() and {MayUpload}
             """,
             [hash],
             Map,
@@ -147,6 +154,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
             await AbortAsync(transaction, video, ct);
         }
 
+        await transaction.AuditAsync("upload_token.revoke", id, ct);
         await transaction.CommitAsync(ct);
         return true;
     }
@@ -159,9 +167,9 @@ public sealed class UploadTokens(LifecycleDatabase database)
     /// <exception cref="UploadTokenException">The token has expired or was revoked, or its owner's account was closed.</exception>
     internal static async Task<Guid?> LockAsync(LifecycleTransaction transaction, UploadTokenUse use, CancellationToken ct) =>
         await transaction.Connection.FirstAsync(
-            """
+            $"""
             select video_id from upload_tokens t where id = $1 and expires_at > now()
-            and exists (select from users u where u.id = t.owner_id and u.closed_at is null) for update
+            and exists (select from users u where u.id = t.owner_id and {MayUpload}) for update
             """,
             [use.TokenId],
             row => new Held(row.GetNullable<Guid?>(0)),

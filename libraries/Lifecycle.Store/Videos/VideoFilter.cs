@@ -26,6 +26,9 @@ public sealed record VideoFilter(Guid? OwnerId, string[] States, VideoOrder Orde
 
     public string? Visibility { get; init; }
 
+    /// <summary>Whether internal videos count as public.</summary>
+    internal bool IncludesInternal { get; init; }
+
     /// <summary>The videos have all of them.</summary>
     public IReadOnlyList<string> Tags { get; init; } = [];
 
@@ -34,12 +37,17 @@ public sealed record VideoFilter(Guid? OwnerId, string[] States, VideoOrder Orde
     public DateTimeOffset? CreatedBefore { get; init; }
 
     /// <summary>Narrows the filter to what everyone can find. File names are not public.</summary>
-    public VideoFilter ForEveryone() =>
+    /// <param name="isMember">Whether the reader can also find internal videos.</param>
+    public VideoFilter ForEveryone(bool isMember = false) =>
         this with
         {
             OwnerId = null,
-            States = Visibility is null or OwnerFields.Public ? [.. States.Intersect([VideoLifecycle.Table.NameOf(VideoState.Ready)])] : [],
-            Visibility = OwnerFields.Public,
+            States =
+                Visibility is null or OwnerFields.Public || (isMember && Visibility == OwnerFields.Internal)
+                    ? [.. States.Intersect([VideoLifecycle.Table.NameOf(VideoState.Ready)])]
+                    : [],
+            Visibility = Visibility ?? OwnerFields.Public,
+            IncludesInternal = isMember && Visibility is null,
             Search = Search is null ? null : Search with { FileText = null },
         };
 

@@ -48,12 +48,13 @@ internal sealed class VideoListSql
         }
 
         // The owner's mark is left out: for a rare word, the index would read that of every video of a large account.
+        var orInternal = filter.IncludesInternal ? $" | {Quoted($"+{OwnerFields.Internal}")}" : "";
         IEnumerable<string> marks =
         [
-            .. filter.Visibility is { } visibility ? (string[])[$"+{visibility}"] : [],
-            .. filter.Tags.Select(tag => $"#{tag}"),
+            .. filter.Visibility is { } visibility ? (string[])[Quoted($"+{visibility}") + orInternal] : [],
+            .. filter.Tags.Select(tag => Quoted($"#{tag}")),
         ];
-        _query = string.Join(" && ", marks.Select(mark => $"{Value($"'{mark.Replace("\\", @"\\").Replace("'", "''")}'")}::tsquery"));
+        _query = string.Join(" && ", marks.Select(mark => $"{Value(mark)}::tsquery"));
         if (filter.Search is { } search)
         {
             _search = $"to_tsquery('simple', {Value(search.Text)})";
@@ -212,6 +213,8 @@ internal sealed class VideoListSql
         var direction = IsAscending ? "asc" : "desc";
         return Column is null ? $"{id} {direction}" : $"{table}.{Column} {direction}, {id} {direction}";
     }
+
+    private static string Quoted(string mark) => $"'{mark.Replace("\\", @"\\").Replace("'", "''")}'";
 
     private string Value(object? value)
     {

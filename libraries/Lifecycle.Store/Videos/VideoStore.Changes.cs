@@ -22,10 +22,10 @@ public sealed partial class VideoStore
         if (
             change(video) is not { } fields
             || await connection.ExecuteAsync(
-                """
-                update videos set title = $2, description = $3, tags = $4, language = $5, metadata = $6::jsonb, visibility = $7,
+                $"""
+                update videos v set title = $2, description = $3, tags = $4, language = $5, metadata = $6::jsonb, visibility = $7,
                     updated_at = now()
-                where id = $1 and (title, description, tags, language, metadata, visibility)
+                where id = $1 and (title, description, tags, language, metadata, {OwnerFields.VisibilitySql})
                     is distinct from ($2::text, $3::text, $4::text[], $5::text, $6::jsonb, $7::text)
                 """,
                 [videoId, fields.Title, fields.Description, fields.Tags.ToArray(), fields.Language, fields.Metadata, fields.Visibility],
@@ -48,6 +48,12 @@ public sealed partial class VideoStore
         await VideoIndex.KeepAsync(connection, [videoId], ct);
         await WebhookOutbox.VideoChangedAsync(transaction, videoId, WebhookEvents.VideoUpdated, locked.State, null, ct);
         var changed = await FindAsync();
+        await transaction.AuditAsync(
+            "video.update",
+            videoId,
+            [("visibility", fields.Visibility == video.Fields.Visibility ? null : fields.Visibility)],
+            ct
+        );
         await transaction.CommitAsync(ct);
         return changed;
 

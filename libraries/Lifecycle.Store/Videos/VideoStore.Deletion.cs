@@ -1,4 +1,5 @@
 using Lifecycle.Store.Jobs;
+using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Transitions;
 
 namespace Lifecycle.Store.Videos;
@@ -17,7 +18,7 @@ public sealed partial class VideoStore
     public Task<TransitionOutcome> DeleteAsync(Guid videoId, CancellationToken ct) => DeleteAsync(videoId, TimeSpan.Zero, ct);
 
     /// <summary>Deletes the video, cancels its jobs and schedules object cleanup. A second deletion returns Missing.</summary>
-    /// <param name="undo">How long <see cref="RestoreAsync"/> can undo this; zero: not at all.</param>
+    /// <param name="undo">How long a restoration can undo this; zero: not at all.</param>
     /// <returns>NotAllowed if the video's bytes are still arriving.</returns>
     public async Task<TransitionOutcome> DeleteAsync(Guid videoId, TimeSpan undo, CancellationToken ct)
     {
@@ -30,6 +31,15 @@ public sealed partial class VideoStore
                 : TransitionOutcome.Missing;
         }
 
+        await DeleteAsync(transaction, video, undo, ct);
+        await transaction.AuditAsync("video.delete", videoId, ct);
+        await transaction.CommitAsync(ct);
+        return TransitionOutcome.Moved;
+    }
+
+    private static async Task DeleteAsync(LifecycleTransaction transaction, LockedVideo video, TimeSpan undo, CancellationToken ct)
+    {
+        var videoId = video.Id;
         await transaction.MoveAsync(video, VideoTrigger.Deleted, null, ct);
         TaskFailure cancelled = new(FailureCategory.Cancelled, "The video was deleted.", null, IsPermanent: true);
         foreach (
@@ -69,8 +79,6 @@ public sealed partial class VideoStore
         // The upload's Idempotency-Key becomes free.
         await transaction.Connection.ExecuteAsync("update upload_sessions set idempotency_key = null where video_id = $1", [videoId], ct);
         await transaction.SweepAsync(videoId, ct);
-        await transaction.CommitAsync(ct);
-        return TransitionOutcome.Moved;
     }
 
     /// <returns>The deleted video, or <see langword="null"/> if it cannot be restored.</returns>
@@ -99,11 +107,14 @@ public sealed partial class VideoStore
             ct
         );
 
+    /// <summary>Undoes a deletion for the video's owner.</summary>
+    public Task<TransitionOutcome> RestoreAsync(Guid videoId, CancellationToken ct) => RestoreAsync(videoId, isAdmin: false, ct);
+
     /// <summary>
     /// Undoes a deletion. A READY or FAILED video is as it was. One that was being processed gets a new job.
     /// </summary>
-    /// <returns>Moved, or Missing if the video cannot be restored.</returns>
-    public async Task<TransitionOutcome> RestoreAsync(Guid videoId, CancellationToken ct)
+    /// <returns>Moved; NotAllowed if it was taken down and the caller is no admin; Missing if it cannot be restored.</returns>
+    public async Task<TransitionOutcome> RestoreAsync(Guid videoId, bool isAdmin, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         var connection = transaction.Connection;
@@ -113,6 +124,17 @@ public sealed partial class VideoStore
         )
         {
             return TransitionOutcome.Missing;
+        }
+
+        var wasTakenDown =
+            await connection.ExecuteAsync(
+                "update videos set takedown_reason = null, taken_down_at = null where id = $1 and taken_down_at is not null",
+                [videoId],
+                ct
+            ) == 1;
+        if (wasTakenDown && !isAdmin)
+        {
+            return TransitionOutcome.NotAllowed; // rolled back
         }
 
         var before = await connection.ScalarAsync<string>(
@@ -145,6 +167,8 @@ public sealed partial class VideoStore
             [videoId],
             ct
         );
+        await transaction.AuditAsync("video.restore", videoId, ct);
+        await transaction.EnforceStorageQuotaAsync(video.OwnerId, 0, ct);
         await transaction.CommitAsync(ct);
         return TransitionOutcome.Moved;
     }

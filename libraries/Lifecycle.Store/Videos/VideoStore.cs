@@ -60,6 +60,8 @@ public sealed record VideoDetails(
 
     /// <summary>The files that transcode jobs made, oldest first.</summary>
     public IReadOnlyList<VideoFile> Files { get; init; } = [];
+
+    public Takedown? Takedown { get; init; }
 }
 
 public sealed partial class VideoStore(LifecycleDatabase database)
@@ -70,13 +72,14 @@ public sealed partial class VideoStore(LifecycleDatabase database)
     internal const string Columns = $"""
         v.id, v.owner_id, v.file_name, v.source_bytes, v.state, v.failure_category, v.failure_reason,
             coalesce(p.media, v.probe)::text, v.created_at, v.updated_at, {EdgeCopies.StateSql},
-            {OwnerFields.Columns}, p.created_at, {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql}
+            {OwnerFields.Columns}, p.created_at, {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql},
+        v.takedown_reason, v.taken_down_at
         """;
 
     internal const string Tables = "from videos v left join video_versions p on p.video_id = v.id and p.version = v.version";
 
     /// <summary>The index of the first column after <see cref="Columns"/>.</summary>
-    internal const int ColumnCount = 21;
+    internal const int ColumnCount = 23;
 
     public Task<VideoDetails?> FindAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync($"{Select} where v.id = $1 and v.state = any($2)", [videoId, VideoLifecycle.VisibleNames], Map, ct);
@@ -174,6 +177,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             Served = row.IsDBNull(17) ? null : ServedVersion.Read(row.GetFieldValue<DateTimeOffset>(17), row.GetString(18)),
             Files = VideoFile.Read(row.GetNullable<string>(19)),
             IsPlayable = row.GetBoolean(20),
+            Takedown = Takedown.Read(row, 21),
         };
 
     private static VideoStatus MapStatus(NpgsqlDataReader row) =>

@@ -92,8 +92,9 @@ public sealed class DeliveryLog(LifecycleDatabase database, WebhookSignal signal
     public async Task<Delivery?> TestAsync(Guid webhookId, CancellationToken ct)
     {
         var id = OrderedIds.Next();
-        var at = await database.Source.ScalarAsync<DateTime>("select now()", [], ct);
-        await database.Source.ExecuteAsync(
+        await using var transaction = await database.BeginAsync(ct);
+        var at = await transaction.NowAsync(ct);
+        await transaction.Connection.ExecuteAsync(
             """
             insert into webhook_deliveries (id, webhook_id, event, payload, trace_parent)
             select $1, id, $3, $4, $5 from webhooks where id = $2 for key share
@@ -107,7 +108,13 @@ public sealed class DeliveryLog(LifecycleDatabase database, WebhookSignal signal
             ],
             ct
         );
-        var delivery = await FindAsync(webhookId, id, ct);
+        var delivery = await transaction.Connection.FirstAsync($"{Select} where d.id = $1", [id], Map, ct);
+        if (delivery is not null)
+        {
+            await transaction.AuditAsync("webhook.test", webhookId, ct);
+        }
+
+        await transaction.CommitAsync(ct);
         signal.Set();
         return delivery;
     }
@@ -142,6 +149,7 @@ public sealed class DeliveryLog(LifecycleDatabase database, WebhookSignal signal
             [id, DeliveryLifecycle.Table.NameOf(next)],
             ct
         );
+        await transaction.AuditAsync("webhook.replay", webhookId, [("delivery", $"{id}")], ct);
         await transaction.CommitAsync(ct);
         signal.Set();
         return TransitionOutcome.Moved;

@@ -58,6 +58,11 @@ public sealed class WebhookStore(LifecycleDatabase database, WebhookSignal signa
             Map,
             ct
         );
+        if (webhook is not null)
+        {
+            await transaction.AuditAsync("webhook.create", id, ct);
+        }
+
         await transaction.CommitAsync(ct);
         return webhook;
     }
@@ -72,7 +77,8 @@ public sealed class WebhookStore(LifecycleDatabase database, WebhookSignal signa
     /// <returns>The webhook, or <see langword="null"/> if it does not exist.</returns>
     public async Task<Webhook?> ChangeAsync(Guid id, WebhookChange change, CancellationToken ct)
     {
-        var changed = await database.Source.FirstAsync(
+        await using var transaction = await database.BeginAsync(ct);
+        var changed = await transaction.Connection.FirstAsync(
             $"""
             update webhooks set url = coalesce($2, url), events = events || coalesce($3::jsonb, jsonb_build_object()),
                 secret = coalesce($4, secret), is_active = coalesce($5, is_active),
@@ -85,13 +91,29 @@ public sealed class WebhookStore(LifecycleDatabase database, WebhookSignal signa
             Map,
             ct
         );
+        if (changed is not null)
+        {
+            await transaction.AuditAsync("webhook.update", id, ct);
+        }
+
+        await transaction.CommitAsync(ct);
         signal.Set();
         return changed;
     }
 
     /// <summary>Deletes a webhook and its deliveries.</summary>
-    public async Task<bool> DeleteAsync(Guid id, CancellationToken ct) =>
-        await database.Source.ExecuteAsync("delete from webhooks where id = $1", [id], ct) == 1;
+    public async Task<bool> DeleteAsync(Guid id, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (await transaction.Connection.ExecuteAsync("delete from webhooks where id = $1", [id], ct) == 0)
+        {
+            return false;
+        }
+
+        await transaction.AuditAsync("webhook.delete", id, ct);
+        await transaction.CommitAsync(ct);
+        return true;
+    }
 
     /// <summary>Reads encrypted secrets in the order of the webhooks' ids.</summary>
     /// <param name="after">The last id of the previous batch.</param>

@@ -52,7 +52,8 @@ internal static class JobRoutes
             .Reads(Parameters.IdempotencyKey)
             .Takes<TranscodeRequest>($$"""{{{ConfigExample}},"priority":10}""", optional: true)
             .Returns<JobBody>(201, "The job.", QueuedExample)
-            .Fails(Problems.MalformedHeader, Problems.StateConflict, Problems.TooManyJobs, Problems.IdempotencyReused);
+            .Fails(Problems.MalformedHeader, Problems.StateConflict, Problems.TooManyJobs, Problems.IdempotencyReused)
+            .Fails(Problems.StorageQuotaExceeded);
         var jobs = routes.MapGroup("/api/v1/jobs").RequireAuthorization();
         jobs.MapGet("/", ListAsync)
             .Describe("listJobs", "List the jobs of the account's videos; admins see all jobs")

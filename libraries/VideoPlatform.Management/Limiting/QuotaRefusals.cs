@@ -3,11 +3,17 @@ using Microsoft.AspNetCore.Diagnostics;
 
 namespace VideoPlatform.Management.Limiting;
 
-/// <summary>Answers requests that exceed a daily quota, for all routes that create videos.</summary>
+/// <summary>Answers requests that exceed a daily quota or a storage quota, for all routes.</summary>
 internal sealed partial class QuotaRefusals(QuotaMetrics metrics, TimeProvider time, ILogger<QuotaRefusals> logger) : IExceptionHandler
 {
     public async ValueTask<bool> TryHandleAsync(HttpContext httpContext, Exception exception, CancellationToken cancellationToken)
     {
+        if (exception is StorageQuotaException)
+        {
+            await Problems.StorageQuotaExceeded.ToResult(exception.Message).ExecuteAsync(httpContext);
+            return true;
+        }
+
         if (exception is not QuotaExceededException refusal)
         {
             return false;

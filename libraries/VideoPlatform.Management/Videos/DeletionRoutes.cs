@@ -1,4 +1,5 @@
 using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Moderation;
 
 namespace VideoPlatform.Management.Videos;
 
@@ -7,6 +8,9 @@ internal static class DeletionRoutes
 {
     /// <summary>The status of a deleted video in its list.</summary>
     public const string Deleted = "deleted";
+
+    /// <summary>Selects the deleted videos that an admin has removed.</summary>
+    public const string TakenDown = "taken_down";
 
     public static IServiceCollection AddVideoDeletion(this IServiceCollection services) =>
         services.AddPeriodicService<VideoStore>("end of undo", TimeSpan.FromSeconds(5), (videos, ct) => videos.EndUndoAsync(ct));
@@ -17,19 +21,24 @@ internal static class DeletionRoutes
         videos
             .MapDelete("/{videoId}", DeleteAsync)
             .Describe("deleteVideo", "Delete a video and everything made from it")
+            .Note("If an admin deletes another account's video, only an admin can restore it.")
             .Returns(204, "Deleted. Caches drop it within 60 s. It can be restored for `Videos:UndoHours`, by default 24 hours.");
         videos
             .MapPost("/{videoId}/restore", RestoreAsync)
             .Describe("restoreVideo", "Undo the deletion of a video")
             .Returns<VideoBody>(200, "The video. If it was still being processed when it was deleted, its processing starts again.")
-            .WithExample(VideoExamples.Video);
+            .WithExample(VideoExamples.Video)
+            .Fails(Problems.TakenDown, Problems.StorageQuotaExceeded);
     }
 
-    /// <summary>Answers <c>GET /api/v1/videos?status=deleted</c>.</summary>
+    /// <summary>Answers <c>GET /api/v1/videos?status=deleted</c> and <c>taken_down</c>.</summary>
     internal static async Task<IResult> ListAsync(
         HttpRequest request,
         Caller caller,
         VideoStore videos,
+        AccountNames names,
+        Guid? ownerId,
+        string status,
         string? after,
         int? limit,
         CancellationToken ct
@@ -40,12 +49,17 @@ internal static class DeletionRoutes
             return refusal;
         }
 
-        Guid? ownerId = caller.IsAdmin ? null : caller.UserId;
-        var (shown, next) = page.Cut(await videos.ListRestorableAsync(ownerId, page.Below, page.Asked, ct), video => video.Id);
+        var rows = await (
+            status == TakenDown
+                ? videos.ListTakenDownAsync(ownerId, page.Below, page.Asked, ct)
+                : videos.ListRestorableAsync(ownerId, page.Below, page.Asked, ct)
+        );
+        var ownerOf = await names.ReadAsync(caller.IsAdmin ? rows.Select(video => video.OwnerId) : [], ct);
+        var (shown, next) = page.Cut(rows, video => video.Id);
         return PlainJson.Answer(
-            new VideosBody([.. shown.Select(video => VideoBody.Of(video, request))], next)
+            new VideosBody([.. shown.Select(video => VideoBody.Of(video, request) with { Owner = ownerOf(video.OwnerId) })], next)
             {
-                Total = await videos.CountRestorableAsync(ownerId, ct),
+                Total = await (status == TakenDown ? videos.CountTakenDownAsync(ownerId, ct) : videos.CountRestorableAsync(ownerId, ct)),
             },
             VideoJson.Default.VideosBody
         );
@@ -60,7 +74,12 @@ internal static class DeletionRoutes
         CancellationToken ct
     ) =>
         await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video
-        && await videos.DeleteAsync(video.Id, TimeSpan.FromHours(options.Value.UndoHours), ct) == TransitionOutcome.Moved
+        && TimeSpan.FromHours(options.Value.UndoHours) is var undo
+        && (
+            video.OwnerId is null || video.OwnerId == caller.UserId
+                ? await videos.DeleteAsync(video.Id, undo, ct) == TransitionOutcome.Moved
+                : await videos.TakeDownAsync(video.Id, "Deleted by an admin.", undo, "video.delete", ct)
+        )
             ? TypedResults.NoContent()
             : Problems.UnknownVideo.ToResult();
 
@@ -79,7 +98,16 @@ internal static class DeletionRoutes
             && caller.MayUse(deleted.OwnerId)
         )
         {
-            await videos.RestoreAsync(id, ct);
+            await videos.RestoreAsync(id, caller.IsAdmin, ct);
+        }
+
+        if (
+            !caller.IsAdmin
+            && await videos.FindTakenDownAsync(id, ct) is { Takedown: { } takedown } removed
+            && caller.MayUse(removed.OwnerId)
+        )
+        {
+            return Problems.TakenDown.ToResult($"Only an admin can restore this video. It was taken down: {takedown.Reason}");
         }
 
         return await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video

@@ -1,12 +1,11 @@
-using System.Collections.Frozen;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Playback;
 
 namespace VideoPlatform.Management.Videos;
 
 /// <summary>
-/// Makes the addresses in an account's list of videos usable: those of its private videos get a playback token. The answer about a single
-/// video has none, because each new token would change its ETag.
+/// Makes the addresses in an account's list of videos usable: those of its private videos and of internal videos get a playback token. The
+/// owner's response about a single video has none, because each new token would change its ETag.
 /// </summary>
 internal sealed class ListTokens(PlaybackSigner signer, TimeProvider time)
 {
@@ -15,19 +14,26 @@ internal sealed class ListTokens(PlaybackSigner signer, TimeProvider time)
     /// <returns>The ends of the addresses, <c>?token=...</c>, of the videos that need one.</returns>
     public async Task<IReadOnlyDictionary<Guid, string>> SignAsync(Caller caller, IEnumerable<VideoDetails> videos, CancellationToken ct)
     {
-        Guid[] ids =
-        [
-            .. videos
-                .Where(video => video.OwnerId == caller.UserId && video.Fields.Visibility == OwnerFields.Private)
-                .Select(video => video.Id),
-        ];
-        if (ids.Length == 0)
+        var expires = (time.GetUtcNow() + _life).ToUnixTimeSeconds();
+        Dictionary<Guid, string> queries = [];
+        foreach (var owned in videos.Where(GetsToken).GroupBy(video => video.OwnerId!.Value))
         {
-            return FrozenDictionary<Guid, string>.Empty;
+            bool? whileInternal = owned.Key == caller.UserId ? null : true;
+            var tokens = await signer.SignAllAsync(
+                owned.Key,
+                [.. owned.Select(video => new PlaybackClaims($"{video.Id}", expires, WhileInternal: whileInternal))],
+                ct
+            );
+            foreach (var (video, token) in owned.Zip(tokens))
+            {
+                queries[video.Id] = $"?token={token}";
+            }
         }
 
-        var expires = (time.GetUtcNow() + _life).ToUnixTimeSeconds();
-        var tokens = await signer.SignAllAsync(caller.UserId, [.. ids.Select(id => new PlaybackClaims($"{id}", expires))], ct);
-        return ids.Zip(tokens).ToDictionary(pair => pair.First, pair => $"?token={pair.Second}");
+        return queries;
+
+        bool GetsToken(VideoDetails video) =>
+            video is { OwnerId: not null, Fields.Visibility: OwnerFields.Internal }
+            || (video.OwnerId == caller.UserId && video.Fields.Visibility == OwnerFields.Private);
     }
 }

@@ -1,6 +1,4 @@
 using Lifecycle.Contracts.Videos;
-using Lifecycle.Store.Descriptions;
-using Lifecycle.Store.Playback;
 
 namespace VideoPlatform.Management.Videos;
 
@@ -48,7 +46,7 @@ public sealed record PublicVideoBody(
         );
 
     /// <summary>Returns another account's video for a list of the caller's. It is made of public fields alone.</summary>
-    internal VideoBody ToListed() =>
+    internal VideoBody ToListed(string visibility) =>
         new(Id, null, null, Duration, Width, Height, null, null, Status, null, null, CreatedAt, ReadyAt ?? CreatedAt, null)
         {
             Title = Title,
@@ -56,7 +54,7 @@ public sealed record PublicVideoBody(
             Tags = Tags,
             Language = Language,
             Metadata = [],
-            Visibility = OwnerFields.Public,
+            Visibility = visibility,
             ReadyAt = ReadyAt,
             Playback = Playback,
             Poster = Poster,
@@ -82,6 +80,7 @@ internal static class PublicVideoRoutes
             .MapGet("/api/v1/public/videos", ListAsync)
             .AllowAnonymous()
             .Describe("listPublicVideos", "List the videos that can be played and are public, newest first")
+            .Note("With a login's token, the list also has internal videos, with playback tokens in their addresses.")
             .Reads(VideoRoutes.Search, VideoRoutes.Tag)
             .Reads(Parameters.Paging)
             .Returns<PublicVideosBody>(200, "A page of videos.", $$"""{"videos":[{{VideoExample}}],{{Example.Next}}}""");
@@ -89,6 +88,7 @@ internal static class PublicVideoRoutes
             .MapGet("/api/v1/public/videos/{videoId}", GetAsync)
             .AllowAnonymous()
             .Describe("getPublicVideo", "A public or unlisted video, or a private one with a playback token")
+            .Note("With any account's credential, also an internal video. Its addresses then contain a token for four hours.")
             .Query("token", "A playback token, which the addresses in the answer then contain.")
             .Returns<PublicVideoBody>(200, "The video.", VideoExample);
     }
@@ -96,7 +96,9 @@ internal static class PublicVideoRoutes
     /// <summary>Lists the videos that can be played and that their owners have made public.</summary>
     private static async Task<IResult> ListAsync(
         HttpRequest request,
+        Caller? caller,
         VideoLists videos,
+        ListTokens tokens,
         string? q,
         string[]? tag,
         string? after,
@@ -110,14 +112,25 @@ internal static class PublicVideoRoutes
         }
 
         VideoFilter ready = new(null, [VideoLifecycle.Table.NameOf(VideoState.Ready)], page.Order);
-        if (VideoSearch.Read(ready, q, OwnerFields.Public, tag, null, null, out var filter) is { } invalid)
+        if (VideoSearch.Read(ready, q, null, tag, null, null, out var filter) is { } invalid)
         {
             return invalid;
         }
 
-        var (shown, next) = page.Cut((await videos.ListAsync(filter.ForEveryone(), page.After, page.Asked, ct)).Videos);
+        // A program with an API key may publish this list.
+        var member = caller?.LoginId is null ? null : caller;
+        var (shown, next) = page.Cut((await videos.ListAsync(filter.ForEveryone(member is not null), page.After, page.Asked, ct)).Videos);
+        var queries = member is null ? null : await tokens.SignAsync(member, shown, ct);
+        if (member is not null)
+        {
+            request.HttpContext.Response.Headers.CacheControl = "private, no-store";
+        }
+
         return PlainJson.Answer(
-            new PublicVideosBody([.. shown.Select(video => PublicVideoBody.Of(VideoBody.Of(video, request)))], next),
+            new PublicVideosBody(
+                [.. shown.Select(video => PublicVideoBody.Of(VideoBody.Of(video, request, queries?.GetValueOrDefault(video.Id) ?? "")))],
+                next
+            ),
             VideoJson.Default.PublicVideosBody
         );
     }
@@ -126,30 +139,21 @@ internal static class PublicVideoRoutes
         string videoId,
         string? token,
         HttpRequest request,
-        VideoStore videos,
-        PlaybackAccess access,
+        Caller? caller,
+        WatchableVideos videos,
         CancellationToken ct
     )
     {
-        if (!Guid.TryParseExact(videoId, "D", out var id) || await videos.FindAsync(id, ct) is not { } video)
+        if (await videos.FindAsync(videoId, token, caller, request, ct) is not var (video, query))
         {
             return Problems.UnknownVideo.ToResult();
         }
 
-        PlaybackGrant? grant = null;
-        if (
-            video.Fields.Visibility == OwnerFields.Private
-            && (grant = await access.FindAsync(await videos.MediaOfAsync(id, video.OwnerId, ct), token, request, ct)) is null
-        )
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
-        if (grant is not null)
+        if (query.Length > 0)
         {
             request.HttpContext.Response.Headers.CacheControl = "private, no-store";
         }
 
-        return PlainJson.Answer(PublicVideoBody.Of(VideoBody.Of(video, request, grant?.Query ?? "")), VideoJson.Default.PublicVideoBody);
+        return PlainJson.Answer(PublicVideoBody.Of(VideoBody.Of(video, request, query)), VideoJson.Default.PublicVideoBody);
     }
 }

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Moderation;
 using VideoPlatform.Media;
 
 namespace VideoPlatform.Management.Videos;
@@ -41,7 +42,7 @@ public sealed record VideoBody(
     /// <summary>The owner's own data, which the platform only stores.</summary>
     public required JsonObject Metadata { get; init; }
 
-    /// <summary>public (listed for everyone), unlisted (for everyone who has the address) or private.</summary>
+    /// <summary>public (listed for everyone), unlisted (for everyone who has the address), internal (for accounts) or private.</summary>
     public required string Visibility { get; init; }
 
     public DateTimeOffset? ReadyAt { get; init; }
@@ -76,6 +77,12 @@ public sealed record VideoBody(
 
     /// <summary>Only of a deleted video.</summary>
     public DateTimeOffset? DeletedAt { get; init; }
+
+    /// <summary>Only of a video that an admin has taken down or deleted.</summary>
+    public Takedown? Takedown { get; init; }
+
+    /// <summary>Only in an admin's list.</summary>
+    public AccountName? Owner { get; init; }
 
     /// <summary>
     /// The answer to an upload. It is always pending, even if a worker has started, so that a repeated request gets the same.
@@ -127,6 +134,7 @@ public sealed record VideoBody(
             Storyboard = addresses.Storyboard,
             Downloads = [.. video.Files.Select(file => DownloadBody.Of(file, request))],
             DeletedAt = video.State == VideoState.Deleted ? video.UpdatedAt : null,
+            Takedown = video.Takedown,
         }.With(source);
     }
 

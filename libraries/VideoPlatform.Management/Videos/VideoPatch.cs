@@ -12,7 +12,7 @@ namespace VideoPlatform.Management.Videos;
 /// <param name="Tags">Up to 30 tags of 1 to 50 characters. They are stored in lower case.</param>
 /// <param name="Language">A BCP 47 tag, such as pt-BR.</param>
 /// <param name="Metadata">A JSON object of at most 16 KiB. It is merged with the existing one.</param>
-/// <param name="Visibility">public, unlisted or private.</param>
+/// <param name="Visibility">public, unlisted, internal or private.</param>
 [StrictBody]
 public sealed record VideoChangeRequest(
     string? Title,
@@ -35,7 +35,7 @@ public static partial class VideoPatch
     /// <summary>The range of a double. Postgres writes numbers without an exponent, so larger ones would take up to 100 kB.</summary>
     private const int MaxExponent = 308;
 
-    public const string VisibilityRule = "visibility must be public, unlisted or private.";
+    public const string VisibilityRule = "visibility must be public, unlisted, internal or private.";
 
     public static string TitleRule { get; } = $"title must have 1 to {MaxTitleChars} characters, without control characters.";
 
@@ -45,7 +45,7 @@ public static partial class VideoPatch
     public static string TagRule { get; } = $"There can be up to {MaxTags} tags of 1 to {MaxTagChars} characters.";
 
     /// <summary>The widest first.</summary>
-    public static IReadOnlyList<string> Visibilities { get; } = ["public", "unlisted", "private"];
+    public static IReadOnlyList<string> Visibilities { get; } = ["public", "unlisted", "internal", "private"];
 
     /// <returns>The problem with the patch, or <see langword="null"/> if it was applied.</returns>
     public static ProblemResult? Apply(JsonElement patch, OwnerFields current, out OwnerFields changed)

@@ -2,6 +2,7 @@ using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Edge;
+using Lifecycle.Store.Moderation;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Management.Requests;
 
@@ -32,7 +33,7 @@ internal static class VideoRoutes
 
     public static IServiceCollection AddVideos(this IServiceCollection services)
     {
-        services.AddSingleton<PlaybackSigner>().AddSingleton<ListTokens>();
+        services.AddSingleton<PlaybackSigner>().AddSingleton<ListTokens>().AddSingleton<WatchableVideos>().AddSingleton<AccountNames>();
         return services.AddPeriodicService<VideoIndex>("index of older videos", _fillEvery, (index, ct) => index.FillAsync(ct));
     }
 
@@ -44,7 +45,9 @@ internal static class VideoRoutes
             .MapGet("/", ListAsync)
             .Describe("listVideos", "List the account's videos; an admin gets all videos")
             .Note("The addresses of the account's private videos contain a playback token, which is valid for four hours.")
+            .Note("So do those of internal videos. With a login's token, `own_and_public` includes those of other accounts.")
             .Reads(Search)
+            .Query("owner", "For admins: only the videos of the account with this id or email address.")
             .Query(
                 "scope",
                 "Default: `own`, and all videos for an admin. A user's search with a login token defaults to `own_and_public`, "
@@ -53,8 +56,9 @@ internal static class VideoRoutes
             )
             .Query(
                 "status",
-                "Only videos with this status. `deleted` lists those that can be restored, and ignores other filters and `sort`.",
-                ["pending", "processing", "ready", "failed", DeletionRoutes.Deleted]
+                "Only videos with this status. `deleted` lists those that can be restored, `taken_down` those that an admin removed. "
+                    + "Both ignore `sort` and all filters but `owner`.",
+                ["pending", "processing", "ready", "failed", DeletionRoutes.Deleted, DeletionRoutes.TakenDown]
             )
             .Query("visibility", "Only videos with this visibility.", [.. VideoPatch.Visibilities])
             .Reads(Tag)
@@ -124,6 +128,8 @@ internal static class VideoRoutes
         VideoLists videos,
         VideoStore store,
         ListTokens tokens,
+        AccountNames names,
+        string? owner,
         string? q,
         string? scope,
         string? status,
@@ -137,14 +143,20 @@ internal static class VideoRoutes
         CancellationToken ct
     )
     {
-        if (status == DeletionRoutes.Deleted)
+        if (owner is not null && !caller.IsAdmin)
         {
-            foreach (var name in request.Query.Keys.Except(["status", "after", "limit"]))
+            request.HttpContext.Response.ReportIgnored(nameof(owner));
+        }
+
+        var ownerId = caller.IsAdmin ? await names.ResolveAsync(owner, ct) : caller.UserId;
+        if (status is DeletionRoutes.Deleted or DeletionRoutes.TakenDown)
+        {
+            foreach (var name in request.Query.Keys.Except(["status", "owner", "after", "limit"]))
             {
                 request.HttpContext.Response.ReportIgnored(name);
             }
 
-            return await DeletionRoutes.ListAsync(request, caller, store, after, limit, ct);
+            return await DeletionRoutes.ListAsync(request, caller, store, names, ownerId, status, after, limit, ct);
         }
 
         if (ListPage.Read(after, limit, sort, out var page) is { } refusal)
@@ -168,7 +180,7 @@ internal static class VideoRoutes
             return Problems.InvalidField.ToResult("scope must be own or own_and_public. Only own videos can be sorted by -updated_at.");
         }
 
-        VideoFilter filter = new(caller.IsAdmin && string.IsNullOrEmpty(scope) ? null : caller.UserId, states, page.Order);
+        VideoFilter filter = new(string.IsNullOrEmpty(scope) ? ownerId : ownerId ?? caller.UserId, states, page.Order);
         if (VideoSearch.Read(filter, q, visibility, tag, createdAfter, createdBefore, out filter) is { } invalid)
         {
             return invalid;
@@ -182,10 +194,11 @@ internal static class VideoRoutes
             : scope == OwnAndPublic;
         var found = await (
             hasPublic
-                ? videos.ListWithPublicAsync(filter, page.After, page.Asked, ct)
+                ? videos.ListWithPublicAsync(filter, caller.LoginId is not null, page.After, page.Asked, ct)
                 : videos.ListAsync(filter, page.After, page.Asked, ct)
         );
         var (shown, next) = page.Cut(found.Videos);
+        var ownerOf = await names.ReadAsync(caller.IsAdmin ? shown.Select(video => video.OwnerId) : [], ct);
         var queries = await tokens.SignAsync(caller, shown, ct);
         request.HttpContext.Response.Headers.CacheControl = "no-store"; // because of the tokens
         return PlainJson.Answer(
@@ -194,10 +207,13 @@ internal static class VideoRoutes
                     .. shown.Select(video =>
                         (
                             hasPublic && video.OwnerId != caller.UserId
-                                ? PublicVideoBody.Of(VideoBody.Of(video, request)).ToListed()
+                                ? PublicVideoBody
+                                    .Of(VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, "")))
+                                    .ToListed(video.Fields.Visibility)
                                 : VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, ""))
                         ) with
                         {
+                            Owner = ownerOf(video.OwnerId),
                             Highlight = filter.Search is { } search ? Highlighting.Of(video, search) : null,
                         }
                     ),

@@ -63,7 +63,7 @@ internal static partial class VideoSearch
         return null;
     }
 
-    private static bool TryTime(string? text, out DateTimeOffset? time)
+    internal static bool TryTime(string? text, out DateTimeOffset? time)
     {
         time = null;
         if (string.IsNullOrEmpty(text))

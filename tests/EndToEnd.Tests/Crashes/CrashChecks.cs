@@ -3,6 +3,7 @@ using System.Text.Json;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
+using Lifecycle.Store.Usage;
 using Lifecycle.Store.Videos;
 
 namespace EndToEnd.Tests.Crashes;
@@ -21,6 +22,7 @@ public sealed class CrashChecks(Platform platform)
             await platform.EndsAsync(video, "READY", _within);
             await CheckObjectsAsync(video, source);
             await CheckRunsAsync(video);
+            await CheckUsageAsync(video);
         }
 
         await CheckNothingIsLeftAsync();
@@ -60,6 +62,26 @@ public sealed class CrashChecks(Platform platform)
             listed => listed.SequenceEqual(expected),
             _within,
             $"only what video {video} has committed"
+        );
+    }
+
+    /// <summary>Checks that the video's usage equals the bucket's listing. Measures what is due, to save the wait for Upload.Api.</summary>
+    private async Task CheckUsageAsync(Guid video)
+    {
+        var objects = platform.Store.Get<ObjectStore>();
+        var listed = await objects.ListAsync(ObjectKeys.Video(video), Ct).Select(entry => entry.Bytes).SumAsync(Ct);
+        await Poll.UntilAsync(
+            async () =>
+            {
+                await new UsageMeter(platform.Store.Database, objects).PassAsync(Ct);
+                return await platform.Store.ScalarAsync<long>(
+                    "select source + renditions + outputs from video_usage where video_id = $1",
+                    video
+                );
+            },
+            used => used == listed,
+            _within,
+            $"a usage of {listed} bytes"
         );
     }
 

@@ -236,14 +236,14 @@ public sealed partial class PrivateVideoTests(Stack stack) : IClassFixture<Stack
     public async Task A_video_can_become_private_and_public_again()
     {
         var query = $"?token={_key.Token(SigningPair.Claims(_video.Id))}";
-        foreach (var visibility in (string[])["public", "private", "unlisted", "private"])
+        foreach (var visibility in (string[])["public", "private", "unlisted", "internal", "private"])
         {
             await stack.Library.ShowAsync(_video.Id, _owner, visibility);
             foreach (var route in _routes)
             {
                 await Poll.UntilAsync(
                     () => stack.Replica.StatusAsync($"{Path}/{route}"),
-                    status => status == (visibility == "private" ? HttpStatusCode.NotFound : HttpStatusCode.OK),
+                    status => status == (visibility is "private" or "internal" ? HttpStatusCode.NotFound : HttpStatusCode.OK),
                     TimeSpan.FromSeconds(5),
                     $"{route} is {visibility}"
                 );
@@ -251,7 +251,7 @@ public sealed partial class PrivateVideoTests(Stack stack) : IClassFixture<Stack
             }
 
             var manifest = await stack.Replica.Client.GetStringAsync($"{Path}/manifest{query}", Ct);
-            Assert.Equal(visibility == "private", manifest.Contains("token=", StringComparison.Ordinal));
+            Assert.Equal(visibility is "private" or "internal", manifest.Contains("token=", StringComparison.Ordinal));
         }
     }
 

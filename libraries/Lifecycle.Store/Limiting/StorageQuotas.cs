@@ -1,0 +1,59 @@
+namespace Lifecycle.Store.Limiting;
+
+/// <summary>A change does not fit an account's storage quota. The message is for the client.</summary>
+public sealed class StorageQuotaException(string message) : Exception(message);
+
+/// <summary>Limits what an account stores: its videos, except deleted ones, and what its open uploads have announced.</summary>
+internal static class StorageQuotas
+{
+    /// <summary>SQL: the owner of the default quota, and of videos without an account.</summary>
+    public const string NoOwner = "'00000000-0000-0000-0000-000000000000'::uuid";
+
+    /// <summary>Checks the usage with the transaction's own changes. Must come last before the commit, because it takes a lock.</summary>
+    /// <param name="spareBytes">What must still be free.</param>
+    /// <exception cref="StorageQuotaException">The quota would be exceeded.</exception>
+    public static async Task EnforceStorageQuotaAsync(
+        this LifecycleTransaction transaction,
+        Guid? ownerId,
+        long spareBytes,
+        CancellationToken ct
+    )
+    {
+        if (await RefusalAsync(transaction, ownerId, spareBytes, ct) is { } refusal)
+        {
+            throw new StorageQuotaException(refusal);
+        }
+    }
+
+    /// <returns>Why the change does not fit, or null if it does.</returns>
+    public static async Task<string?> RefusalAsync(LifecycleTransaction transaction, Guid? ownerId, long spareBytes, CancellationToken ct)
+    {
+        const string Quota = $"select bytes from storage_quotas where owner_id in ($1, {NoOwner}) order by owner_id desc limit 1";
+        var connection = transaction.Connection;
+        if (ownerId is not { } owner || await connection.ScalarAsync<long>(Quota, [owner], ct) is not (> 0 and var quota))
+        {
+            return null;
+        }
+
+        await connection.ExecuteAsync("select pg_advisory_xact_lock(hashtextextended($1, 0))", [$"storage of {owner}"], ct);
+        var needed = await UsedAsync(connection, owner, ct) + spareBytes;
+        return needed <= quota
+            ? null
+            : $"The account would store at least {needed:N0} bytes; its quota is {quota:N0}. "
+                + "Delete videos or unfinished uploads, or ask an admin for more.";
+    }
+
+    /// <summary>Returns the bytes that count. A final tus upload adds none to those of its partial uploads.</summary>
+    public static Task<long> UsedAsync(NpgsqlConnection connection, Guid ownerId, CancellationToken ct) =>
+        connection.ScalarAsync<long>(
+            """
+            select (coalesce(sum(source + renditions + outputs - deleted), 0) + (
+                select coalesce(sum(greatest(0, s.total_size - u.source)), 0)
+                from videos v join upload_sessions s on s.video_id = v.id join video_usage u on u.video_id = v.id
+                where v.owner_id = $1 and v.state = 'UPLOADING' and s.kind <> 'final'))::bigint
+            from account_usage where owner_id = $1
+            """,
+            [ownerId],
+            ct
+        );
+}
