@@ -20,6 +20,7 @@ internal static class ActionRoutes
         MapVideos(own);
         own.MapVideoBatch();
         own.MapJobActions();
+        own.MapModerationActions();
         MapStreams(own);
         own.MapAccountActions();
         own.MapGet("/events", EventsAsync);

@@ -23,7 +23,7 @@ internal static class OEmbed
             || page.Authority != context.Request.Host.Value
             || page.Segments is not ["/", "watch/", var id]
             || !Guid.TryParse(id, out var videoId)
-            || await api.FindAsync<Video>($"/api/v1/public/videos/{videoId}") is not { } video
+            || await api.FindAsync<Video>($"/api/v1/public/videos/{videoId}") is not { Token: null } video // not a member's view
         )
         {
             return Results.NotFound();

@@ -18,6 +18,10 @@ public sealed record LiveStreamInfo(
     LiveWorkflow? Workflow
 )
 {
+    public TakedownInfo? Takedown { get; init; }
+
+    public OwnerInfo? Owner { get; init; }
+
     /// <summary>The entitlement that viewers may need: empty, or <c>?entitlement=...</c>.</summary>
     public string Entitlement => PlaybackUrl?.IndexOf('?') is >= 0 and var at ? PlaybackUrl[at..] : "";
 

@@ -34,6 +34,12 @@ public sealed record Video
     public string? Highlight { get; init; }
     public DateTimeOffset? DeletedAt { get; init; }
 
+    public TakedownInfo? Takedown { get; init; }
+
+    public OwnerInfo? Owner { get; init; }
+
+    public bool NeedsToken => Visibility is "private" or "internal";
+
     /// <summary>The playback token that the addresses of a private video contain, in its owner's lists.</summary>
     public string? Token => Playback?.Hls.Split("token=") is [_, var token] ? token : null;
 

@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using EndToEnd.Tests.Live;
 using Microsoft.Playwright;
 
@@ -52,6 +53,10 @@ public sealed class AccessibilityTests(Platform platform)
             $"/videos/{video}?tab=share",
             $"/videos/{video}?tab=json"
         );
+        await account.Http.PostAsJsonAsync($"/api/v1/videos/{video}/reports", new { reason = "Spam." }, Ct);
+        await CheckAsync(admin.Page, "/admin/reports", "/admin/videos", "/admin/streams", "/admin/usage", "/admin/audit");
+        await CheckAsync(visitor.Page, "/usage", $"/watch/{video}/report");
+
         // Only now, because a stream without a broadcaster is soon given up.
         await CheckAsync(visitor.Page, $"/live/{(await TestStream.ProvisionedAsync(platform, account)).Id}");
         await visitor.PressAsync("Cancel the stream"); // it would hold a worker during the next test

@@ -1,0 +1,73 @@
+using System.Globalization;
+using System.Net;
+using Microsoft.AspNetCore.Mvc;
+using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Components;
+
+namespace VideoPlatform.Web.Actions;
+
+/// <summary>What the forms for reports, takedowns, transfers and storage quotas do.</summary>
+internal static class ModerationActions
+{
+    public const decimal BytesPerGigabyte = 1_000_000_000;
+
+    private const decimal MaxGigabytes = 1_000_000_000;
+
+    public static void MapModerationActions(this RouteGroupBuilder own)
+    {
+        own.MapPost("/videos/{id:guid}/report", ReportAsync).AllowAnonymous();
+        own.MapPost("/reports/{id:guid}/dismiss", async (HttpContext context, PlatformApi api, Guid id) =>
+        {
+            using var dismissed = await api.SendAsync(HttpMethod.Delete, $"/api/v1/reports/{id}", null);
+            return context.Done("Dismissed.");
+        });
+        own.MapPost("/{of:regex(^(videos|streams)$)}/{id}/takedown", TakeDownAsync);
+        own.MapPost("/users/{id:guid}/transfer", TransferAsync);
+        own.MapPost("/users/{id:guid}/storage-quota", (HttpContext context, PlatformApi api, Guid id, [FromForm] string? gigabytes) =>
+            SetQuotaAsync(context, api, $"/api/v1/users/{id}/storage-quota", gigabytes)
+        );
+        own.MapPost("/default-storage-quota", (HttpContext context, PlatformApi api, [FromForm] string? gigabytes) =>
+            SetQuotaAsync(context, api, "/api/v1/usage/default-quota", gigabytes)
+        );
+    }
+
+    private static async Task<IResult> ReportAsync(HttpContext context, PlatformApi api, Guid id, [FromForm] string? reason)
+    {
+        var token = context.Request.QueryOf("token");
+        using var sent = await api.SendAsync(HttpMethod.Post, $"/api/v1/videos/{id}/reports{token}", new { reason });
+        return context.Done("Sent.", $"/watch/{id}/report{token.Add("sent", "1")}");
+    }
+
+    private static async Task<IResult> TakeDownAsync(HttpContext context, PlatformApi api, string of, string id, [FromForm] string? reason)
+    {
+        using var taken = await api.SendAsync(HttpMethod.Post, $"/api/v1/{of}/{Uri.EscapeDataString(id)}/takedown", new { reason });
+        // The video's own page changes as a whole; lists refresh in place.
+        var page = $"/videos/{id}";
+        return context.Done(
+            "Taken down.",
+            context.Request.Headers.Referer.ToString().Contains(page, StringComparison.Ordinal) ? page : null
+        );
+    }
+
+    private static async Task<IResult> TransferAsync(HttpContext context, PlatformApi api, Guid id, [FromForm] string? to)
+    {
+        var moved = await api.SendAsync<TransferInfo>(HttpMethod.Post, $"/api/v1/users/{id}/transfer", new { to });
+        return context.Done(
+            moved.Complete
+                ? context.Say("Videos transferred: {0}.", moved.Transferred)
+                : context.Say("Videos transferred: {0}. Transfer again for the rest.", moved.Transferred)
+        );
+    }
+
+    private static async Task<IResult> SetQuotaAsync(HttpContext context, PlatformApi api, string path, string? gigabytes)
+    {
+        long? bytes =
+            string.IsNullOrWhiteSpace(gigabytes) ? null
+            : decimal.TryParse(gigabytes, NumberStyles.Float, CultureInfo.InvariantCulture, out var size)
+            && size is >= 0 and <= MaxGigabytes
+                ? (long)Math.Ceiling(size * BytesPerGigabyte)
+            : throw new ApiException(HttpStatusCode.BadRequest, context.Say("Enter a number of gigabytes, such as 50 or 0.5."));
+        using var set = await api.SendAsync(HttpMethod.Put, path, new { bytes });
+        return context.Done("Saved.");
+    }
+}

@@ -1,0 +1,43 @@
+namespace VideoPlatform.Web.Api;
+
+public sealed record OwnerInfo(Guid Id, string Email);
+
+public sealed record TakedownInfo(string Reason, DateTimeOffset At);
+
+public sealed record ReportInfo(
+    Guid Id,
+    Guid VideoId,
+    string VideoTitle,
+    string VideoStatus,
+    OwnerInfo? Owner,
+    OwnerInfo? Reporter,
+    string Reason,
+    DateTimeOffset CreatedAt
+);
+
+public sealed record ReportList(IReadOnlyList<ReportInfo> Reports, string? Next);
+
+public sealed record TransferInfo(int Transferred, bool Complete);
+
+public sealed record BytesInfo(long Source, long Renditions, long Outputs, long Live, long Total, long Deleted)
+{
+    /// <summary>What counts towards the quota.</summary>
+    public long Counted => Total - Live - Deleted;
+}
+
+public sealed record AccountUsageInfo(Guid Id, string Email, BytesInfo Bytes, long Quota, bool HasOwnQuota);
+
+public sealed record UsageInfo(BytesInfo Bytes, long DefaultQuota, bool Measuring, IReadOnlyList<AccountUsageInfo> Accounts, string? Next);
+
+public sealed record AuditEntryInfo(
+    long Id,
+    DateTimeOffset At,
+    Guid? ActorId,
+    string? ActorEmail,
+    string? Address,
+    string Action,
+    string ResourceId,
+    IReadOnlyDictionary<string, string> Details
+);
+
+public sealed record AuditList(IReadOnlyList<AuditEntryInfo> Entries, string? Next);
