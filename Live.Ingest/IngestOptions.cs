@@ -14,6 +14,9 @@ public sealed class IngestOptions : IValidatableObject
     [Range(1, 65535, ErrorMessage = "RTMP_PORT or Ingest:Port must be between 1 and 65535.")]
     public int Port { get; set; } = 1935;
 
+    /// <summary>The IP address at which workers reach this very process. Each of several ingests needs it.</summary>
+    public string AdvertisedHost { get; set; } = "";
+
     /// <summary>Live.Api's address as HOST:PORT.</summary>
     public string LiveApi { get; set; } = "";
 
@@ -52,6 +55,11 @@ public sealed class IngestOptions : IValidatableObject
         if (Address.Length > 0 && !IPAddress.TryParse(Address, out _))
         {
             yield return new("Ingest:Address must be an IP address, or empty for all addresses.");
+        }
+
+        if (AdvertisedHost.Length > 0 && !IPAddress.TryParse(AdvertisedHost, out _))
+        {
+            yield return new("Ingest:AdvertisedHost must be this ingest's IP address, or empty if it is the only ingest.");
         }
 
         if (!Uri.TryCreate($"http://{LiveApi}/", UriKind.Absolute, out var api) || api.PathAndQuery != "/")

@@ -9,18 +9,21 @@ namespace Live.Api.Ingest;
 internal sealed partial class IngestAuthorization(
     StreamKeys keys,
     PlayKeys playKeys,
-    IngestWorkers workers,
+    IngestPresence presence,
+    PublisherWait wait,
     LifecycleDatabase database,
     IOptions<StreamOptions> options,
     ILogger<IngestAuthorization> logger
 )
 {
+    private static readonly TimeSpan _recordWithin = TimeSpan.FromSeconds(2);
+
     /// <summary>
     /// Checks the key and that the stream has an open session, then waits until a worker plays the stream or a timeout expires.
     /// </summary>
     public async Task<bool> MayPublishAsync(HttpRequest request, CancellationToken ct)
     {
-        if (await IngestCall.ReadAsync(request, "publish", keys.Matches, ct) is not { } streamId)
+        if (await IngestCall.ReadAsync(request, "publish", keys.Matches, ct) is not { StreamId: var streamId } call)
         {
             Log.WrongKey(logger);
             return false;
@@ -32,7 +35,14 @@ internal sealed partial class IngestAuthorization(
             return false;
         }
 
-        if (!await workers.WaitAsync(streamId, ct))
+        var end = await wait.WaitAsync(call, ct);
+        if (end == PublisherWaitEnd.PublishedElsewhere)
+        {
+            Log.PublishedElsewhere(logger, streamId);
+            return false;
+        }
+
+        if (end == PublisherWaitEnd.NoWorker)
         {
             Log.NoListener(logger, streamId); // the first seconds may be lost; a refusal would lose more
         }
@@ -41,34 +51,49 @@ internal sealed partial class IngestAuthorization(
         return true;
     }
 
-    /// <summary>Checks a worker's key, without a query: a worker can return to its stream while the database is unavailable.</summary>
+    /// <summary>Checks only a worker's key, so a worker can return to its stream while the database is unavailable.</summary>
     public async Task<bool> MayPlayAsync(HttpRequest request, CancellationToken ct)
     {
-        if (await IngestCall.ReadAsync(request, "play", playKeys.Matches, ct) is not { } streamId)
+        if (await IngestCall.ReadAsync(request, "play", playKeys.Matches, ct) is not { } call)
         {
             return false;
         }
 
-        workers.Arrived(streamId);
+        await RecordAsync(presence.AddPlayerAsync, call, ct);
         return true;
     }
 
     public async Task WorkerHasLeftAsync(HttpRequest request, CancellationToken ct)
     {
-        if (await IngestCall.ReadAsync(request, "play_done", playKeys.Matches, ct) is { } streamId)
+        if (await IngestCall.ReadAsync(request, "play_done", playKeys.Matches, ct) is { } call)
         {
-            workers.Left(streamId);
+            await RecordAsync(presence.RemovePlayerAsync, call, ct);
         }
     }
 
     /// <summary>
-    /// Logs that a broadcaster left. Changes no state, because the RTMP server also reports second broadcasters that it refused itself.
+    /// Notes that a broadcaster left. Ends nothing, because the RTMP server also reports second broadcasters that it refused itself.
     /// </summary>
     public async Task BroadcasterHasLeftAsync(HttpRequest request, CancellationToken ct)
     {
-        if (await IngestCall.ReadAsync(request, "publish_done", keys.Matches, ct) is { } streamId)
+        if (await IngestCall.ReadAsync(request, "publish_done", keys.Matches, ct) is { } call)
         {
-            Log.Left(logger, streamId);
+            Log.Left(logger, call.StreamId);
+            await RecordAsync(presence.RemovePublisherAsync, call, ct);
+        }
+    }
+
+    /// <summary>A record that is lost only makes the next broadcaster wait longer or shorter than necessary.</summary>
+    private async Task RecordAsync(Func<string, string, CancellationToken, Task> record, IngestCall call, CancellationToken ct)
+    {
+        using var within = ct.Within(_recordWithin);
+        try
+        {
+            await record(call.StreamId, call.Ingest, within.Token);
+        }
+        catch (Exception exception) when (exception is OperationCanceledException || Outages.IsOutage(exception))
+        {
+            Log.NotRecorded(logger, call.StreamId, exception.Message);
         }
     }
 
@@ -103,6 +128,12 @@ internal sealed partial class IngestAuthorization(
 
     private static partial class Log
     {
+        [LoggerMessage(LogLevel.Warning, "Stream {StreamId}: the broadcaster was refused, because another one sends to another ingest")]
+        public static partial void PublishedElsewhere(ILogger logger, string streamId);
+
+        [LoggerMessage(LogLevel.Warning, "Stream {StreamId}: a callback of the ingest could not be recorded: {Reason}")]
+        public static partial void NotRecorded(ILogger logger, string streamId, string reason);
+
         [LoggerMessage(LogLevel.Information, "Stream {StreamId}: a broadcaster connected to the ingest")]
         public static partial void Connected(ILogger logger, string streamId);
 

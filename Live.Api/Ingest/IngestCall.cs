@@ -1,18 +1,26 @@
+using System.Net;
+
 namespace Live.Api.Ingest;
 
 /// <summary>
 /// Reads the callbacks of the RTMP server. Each field must occur exactly once: an upgraded deployment can still run nginx as its ingest,
 /// which appends a client's query to the form verbatim, so a client could name a second stream.
 /// </summary>
-internal static class IngestCall
+/// <param name="Ingest">The calling ingest's IP address and port, or empty if it is the only one.</param>
+internal sealed record IngestCall(string StreamId, string Ingest)
 {
     /// <summary>The only application of the ingest.</summary>
     private const string Application = "live";
 
     /// <param name="call">The expected value of the field <c>call</c>.</param>
     /// <param name="matches">Whether a stream has a key.</param>
-    /// <returns>The stream's id, or <see langword="null"/> if the form or the key is invalid.</returns>
-    public static async Task<string?> ReadAsync(HttpRequest request, string call, Func<string, string, bool> matches, CancellationToken ct)
+    /// <returns>The call, or <see langword="null"/> if the form or the key is invalid.</returns>
+    public static async Task<IngestCall?> ReadAsync(
+        HttpRequest request,
+        string call,
+        Func<string, string, bool> matches,
+        CancellationToken ct
+    )
     {
         if (!request.HasFormContentType)
         {
@@ -36,9 +44,19 @@ internal static class IngestCall
             && StreamIds.IsValid(streamId)
             && Only("key") is { } key
             && matches(streamId, key)
-            ? streamId
+            && IngestOf(request) is { } ingest
+            ? new(streamId, ingest)
             : null;
 
         string? Only(string field) => form[field] is [var value] ? value : null;
     }
+
+    /// <summary>Workers connect to this address. It is in a header, because nginx would let a client add it to the form.</summary>
+    private static string? IngestOf(HttpRequest request) =>
+        request.Headers["Ingest-Address"] switch
+        {
+            [] => "",
+            [{ } text] when IPEndPoint.TryParse(text, out var address) && address.Port > 0 => address.ToString(),
+            _ => null,
+        };
 }

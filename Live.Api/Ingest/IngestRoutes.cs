@@ -5,13 +5,13 @@ namespace Live.Api.Ingest;
 
 /// <summary>
 /// The RTMP server's callbacks (Live.Ingest/Sessions/LiveApiCallbacks.cs). The server treats every response but 2xx, and a missing one, as
-/// a refusal, so an unavailable store refuses too. The gateway does not publish these routes; a caller who reaches them anyway learns only
-/// whether a key is valid.
+/// a refusal, so an unavailable store refuses too. The gateway does not publish these routes; a caller who reaches them anyway needs a
+/// stream's key to change anything.
 /// </summary>
 public static class IngestRoutes
 {
     public static IServiceCollection AddIngest(this IServiceCollection services) =>
-        services.AddSingleton<StreamKeys>().AddSingleton<PlayKeys>().AddSingleton<IngestWorkers>().AddSingleton<IngestAuthorization>();
+        services.AddSingleton<StreamKeys>().AddSingleton<PlayKeys>().AddSingleton<PublisherWait>().AddSingleton<IngestAuthorization>();
 
     public static void MapIngest(this IEndpointRouteBuilder routes)
     {

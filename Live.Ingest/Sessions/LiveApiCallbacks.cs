@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Live.Ingest.Sessions;
 
 /// <summary>Calls Live.Api's /ingest routes when a client starts and ends. Nothing is asked in between, so Live.Api can restart.</summary>
@@ -34,6 +36,11 @@ internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, 
             new("name", claim.Name),
             new("key", claim.Key),
         ]);
+        if (IPAddress.TryParse(options.Value.AdvertisedHost, out var host))
+        {
+            form.Headers.Add("Ingest-Address", new IPEndPoint(host, options.Value.Port).ToString());
+        }
+
         try
         {
             using var response = await _http.PostAsync(route, form, ct);

@@ -35,6 +35,8 @@ internal sealed class Broadcast(
 
     public ClaimedSession Session => session;
 
+    public IngestFollower Ingest { get; } = new(session.Ingest);
+
     /// <summary>Reports on the current input.</summary>
     public Func<InputReport?>? Report { get; set; }
 
@@ -78,6 +80,7 @@ internal sealed class Broadcast(
             return false;
         }
 
+        await Ingest.ObserveAsync(beat);
         if (
             report is not null
             && string.Join(' ', report.Problems.Select(problem => problem.Message)) is var problems
@@ -140,6 +143,7 @@ internal sealed class Broadcast(
 
     public void Dispose()
     {
+        Ingest.Dispose();
         _over.Dispose();
         _ending.Dispose();
     }

@@ -70,7 +70,7 @@ internal sealed partial class BroadcastRunner(
         var session = broadcast.Session;
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stopping, over);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(stopping, broadcast.Ending);
-        var ring = InputRing.Of(session, keys, streams.Value);
+        var ring = InputRing.Of(session, streams.Value);
         Queue<long> begun = [];
         while (!ending.IsCancellationRequested)
         {
@@ -80,7 +80,9 @@ internal sealed partial class BroadcastRunner(
                 continue;
             }
 
-            var (end, detail) = await connections.RunAsync(broadcast, ring.Current, ring.Patience, folder, stop.Token, over);
+            var ingest = broadcast.Ingest.BeginConnection();
+            var url = ring.Current ?? keys.PullUrlOf(session.StreamId, ingest);
+            var (end, detail) = await connections.RunAsync(broadcast, url, ring.Patience, folder, stop.Token, over);
             broadcast.Flushed();
             if (end is GenerationEnd.Fruitless && broadcast.IsUndecodable)
             {
@@ -117,7 +119,10 @@ internal sealed partial class BroadcastRunner(
                 rest = rest > RestOf(begun) ? rest : RestOf(begun);
             }
 
-            await Task.Delay(rest, time, ending.Token);
+            // The delay for an ingest that has died must not keep the broadcaster waiting at the next one.
+            var moved = end == GenerationEnd.NoInput ? broadcast.Ingest.Moved : CancellationToken.None;
+            using var resting = CancellationTokenSource.CreateLinkedTokenSource(ending.Token, moved);
+            await Task.Delay(rest, time, resting.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

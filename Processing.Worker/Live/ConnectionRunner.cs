@@ -59,7 +59,7 @@ internal sealed partial class ConnectionRunner(
             held
         );
         var buffer = new byte[BufferBytes];
-        var bytes = await FirstAsync(puller, buffer, patience, broadcast.Session.StreamId, stop, held);
+        var bytes = await FirstAsync(puller, buffer, patience, broadcast, stop, held);
         if (bytes == 0)
         {
             return (
@@ -83,12 +83,12 @@ internal sealed partial class ConnectionRunner(
         FfmpegPipe puller,
         byte[] buffer,
         TimeSpan patience,
-        string streamId,
+        Broadcast broadcast,
         CancellationToken stop,
         CancellationToken held
     )
     {
-        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(stop, held);
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(stop, held, broadcast.Ingest.Moved);
         waiting.CancelAfter(patience);
         try
         {
@@ -96,7 +96,7 @@ internal sealed partial class ConnectionRunner(
             if (read == 0)
             {
                 var (code, messages) = await puller.ExitAsync(waiting.Token);
-                Log.NoInput(logger, streamId, code, messages);
+                Log.NoInput(logger, broadcast.Session.StreamId, code, messages);
             }
 
             return read;

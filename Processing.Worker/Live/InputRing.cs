@@ -7,7 +7,7 @@ namespace Processing.Worker.Live;
 /// Cycles through the addresses of a stream's input. A lost address is tried again first, because most broadcasters come back, then its
 /// backup, and so on. After a round without input there is a delay: half a second, doubled up to eight.
 /// </summary>
-internal sealed class InputRing(IReadOnlyList<string> urls, bool isOwnIngest)
+internal sealed class InputRing(IReadOnlyList<string?> urls)
 {
     private static readonly TimeSpan _shortest = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan _longest = TimeSpan.FromSeconds(8);
@@ -23,13 +23,14 @@ internal sealed class InputRing(IReadOnlyList<string> urls, bool isOwnIngest)
     private int _failed;
 
     /// <summary>True if broadcasters push to the platform's own ingest, which reports each push.</summary>
-    public bool IsPushed => isOwnIngest;
+    public bool IsPushed => urls is [null];
 
-    public string Current => urls[_current];
+    /// <summary><see langword="null"/> for the platform's own ingest, whose address depends on where the broadcaster is.</summary>
+    public string? Current => urls[_current];
 
     public TimeSpan Patience =>
         urls.Count > 1 ? _patienceAmongOthers
-        : isOwnIngest ? _patienceWithOwn
+        : IsPushed ? _patienceWithOwn
         : _patienceAlone;
 
     public void Gave() => _failed = 0;
@@ -46,16 +47,13 @@ internal sealed class InputRing(IReadOnlyList<string> urls, bool isOwnIngest)
             : TimeSpan.FromTicks(Math.Min(_longest.Ticks, _shortest.Ticks << Math.Min(rounds - 1, 10)));
     }
 
-    /// <summary>The platform's own ingest is read at the workers' address for it, with their key.</summary>
-    public static InputRing Of(ClaimedSession session, PlayKeys keys, StreamOptions options)
+    public static InputRing Of(ClaimedSession session, StreamOptions options)
     {
         IngestUrls ingest = new([options.IngestUrl, options.IngestPullUrl], []);
-        var asked = session
+        var urls = session
             .Inputs.SelectMany(input => (string?[])[input.Url, input.BackupUrl])
             .Where(url => !string.IsNullOrEmpty(url))
-            .Select(url => (Url: url!, IsOwn: ingest.IsOwn(url!)))
-            .ToList();
-        var urls = asked.Select(input => input.IsOwn ? keys.PullUrlOf(session.StreamId) : input.Url).Distinct().ToList();
-        return new(urls, asked.TrueForAll(input => input.IsOwn));
+            .Select(url => ingest.IsOwn(url!) ? null : url);
+        return new([.. urls.Distinct()]);
     }
 }

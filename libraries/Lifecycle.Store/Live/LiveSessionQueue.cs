@@ -14,7 +14,11 @@ public sealed record ClaimedSession(
     IReadOnlyList<IngestEndpoint> Inputs,
     Guid VideoId,
     string? TraceParent
-);
+)
+{
+    /// <summary>The ingest of the last broadcaster, as <see cref="IngestPresence"/> names it.</summary>
+    public string Ingest { get; init; } = "";
+}
 
 /// <summary>The slots that a worker can offer to live sessions.</summary>
 /// <param name="LiveSlots">Slots that are free or can be freed for a broadcast.</param>
@@ -25,7 +29,9 @@ public sealed record LiveRoom(int LiveSlots, int FreeSlots, TimeSpan After);
 /// <param name="Away">The time since media last arrived, or <see langword="null"/> if none ever has.</param>
 /// <param name="Age">The age of the broadcast, or <see langword="null"/> if no segment is listed yet.</param>
 /// <param name="Unfed">How long the stream has been READY or LIVE without any media, or <see langword="null"/> if it has not.</param>
-public sealed record SessionHeartbeat(StreamStatus Status, TimeSpan? Away, TimeSpan? Age, TimeSpan? Unfed);
+/// <param name="Ingest">See <see cref="ClaimedSession.Ingest"/>.</param>
+/// <param name="IsAtIngest">Whether the newest connection of a worker has reached that ingest.</param>
+public sealed record SessionHeartbeat(StreamStatus Status, TimeSpan? Away, TimeSpan? Age, TimeSpan? Unfed, string Ingest, bool IsAtIngest);
 
 /// <summary>Claims, renews and ends live sessions. Locks the stream before the session.</summary>
 public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitions moves)
@@ -74,7 +80,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
             update live_sessions s set state = $2, lease_token = nextval('lease_tokens'), lease_until = now() + $3, worker_id = $4,
                 input_at = case when input_at is null or is_failing then input_at else now() end
             from streams where stream_id = $1 and streams.id = stream_id
-            returning lease_token, slots, attempt, input_at is not null, ingest_endpoints::text
+            returning lease_token, slots, attempt, input_at is not null, ingest_endpoints::text, publisher_ingest
             """,
             [streamId, LiveSessionLifecycle.Table.NameOf(next), LiveSessionLifecycle.Lease, workerId],
             row => new ClaimedSession(
@@ -87,7 +93,10 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
                 JsonSerializer.Deserialize(row.GetString(4), StreamJson.Default.IReadOnlyListIngestEndpoint) ?? [],
                 stream.VideoId,
                 stream.TraceParent
-            ),
+            )
+            {
+                Ingest = row.GetString(5),
+            },
             ct
         );
         await transaction.CommitAsync(ct);
@@ -121,7 +130,8 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
             from streams st where s.stream_id = $1 and s.lease_token = $2 and st.id = s.stream_id
             returning st.status, now() - s.input_at,
                 now() - (select program_date_time from live_segments g where g.stream_id = $1 order by sequence limit 1),
-                case when s.input_at is null and st.status in ('READY', 'LIVE') then now() - greatest(st.status_at, s.created_at) end
+                case when s.input_at is null and st.status in ('READY', 'LIVE') then now() - greatest(st.status_at, s.created_at) end,
+                s.publisher_ingest, s.player_ingest = s.publisher_ingest and s.players > 0
             """,
             [
                 session.StreamId,
@@ -134,7 +144,9 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
                 StreamLifecycle.Table.Parse(row.GetString(0)),
                 row.GetNullable<TimeSpan?>(1),
                 row.GetNullable<TimeSpan?>(2),
-                row.GetNullable<TimeSpan?>(3)
+                row.GetNullable<TimeSpan?>(3),
+                row.GetString(4),
+                row.GetBoolean(5)
             ),
             ct
         );

@@ -23,6 +23,7 @@ public static class LiveStoreServices
             .AddStore<StreamTransitions>()
             .AddStore<StreamStore>()
             .AddStore<StreamUpdates>()
+            .AddStore<IngestPresence>()
             .AddStore<WorkflowStore>();
 
     /// <summary>Adds what encodes streams.</summary>

@@ -24,7 +24,9 @@ public sealed class PlayKeys(IOptions<StreamOptions> options)
         );
 
     /// <summary>Returns the URL from which a worker pulls a stream from the platform's own ingest.</summary>
-    public string PullUrlOf(string streamId) => $"{options.Value.InnerIngestUrl.TrimEnd('/')}/{streamId}?key={KeyOf(streamId)}";
+    /// <param name="ingest">HOST:PORT of one of several ingests, or empty for their common address.</param>
+    public string PullUrlOf(string streamId, string ingest) =>
+        $"{(ingest is "" ? options.Value.InnerIngestUrl.TrimEnd('/') : $"rtmp://{ingest}/live")}/{streamId}?key={KeyOf(streamId)}";
 
     public bool Matches(string streamId, string key) => Array.Exists(_keys, each => StreamMac.Matches(each, streamId, key));
 }

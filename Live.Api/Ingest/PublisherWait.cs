@@ -1,0 +1,54 @@
+namespace Live.Api.Ingest;
+
+internal enum PublisherWaitEnd
+{
+    WorkerPlays,
+    NoWorker,
+    PublishedElsewhere,
+}
+
+/// <summary>
+/// Holds a broadcaster until the stream is assigned to its ingest and a worker plays there, because the ingest buffers nothing. The
+/// worker's callback can reach another replica, so this one polls the session's row.
+/// </summary>
+internal sealed class PublisherWait(IngestPresence presence, TimeProvider time) : IDisposable
+{
+    /// <summary>Long enough for a worker to take over from one that died. Ingest:CallbackTimeoutSeconds is longer.</summary>
+    private static readonly TimeSpan _within = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>However many broadcasters wait, they leave most database connections to the API.</summary>
+    private readonly SemaphoreSlim _polling = new(2);
+
+    public async Task<PublisherWaitEnd> WaitAsync(IngestCall call, CancellationToken ct)
+    {
+        var began = time.GetTimestamp();
+        return !await UntilAsync(() => presence.TryAddPublisherAsync(call.StreamId, call.Ingest, ct), began, ct)
+                ? PublisherWaitEnd.PublishedElsewhere
+            : await UntilAsync(() => presence.HasPlayerAsync(call.StreamId, call.Ingest, ct), began, ct) ? PublisherWaitEnd.WorkerPlays
+            : PublisherWaitEnd.NoWorker;
+    }
+
+    public void Dispose() => _polling.Dispose();
+
+    private async Task<bool> UntilAsync(Func<Task<bool>> holds, long began, CancellationToken ct)
+    {
+        var isMet = await holds();
+        while (!isMet && time.GetElapsedTime(began) < _within)
+        {
+            await Task.Delay(_poll, time, ct);
+            await _polling.WaitAsync(ct);
+            try
+            {
+                isMet = await holds();
+            }
+            finally
+            {
+                _polling.Release();
+            }
+        }
+
+        return isMet;
+    }
+}
