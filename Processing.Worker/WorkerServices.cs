@@ -22,6 +22,7 @@ internal static class WorkerServices
         }
 
         return services
+            .AddSingleton<SourceDigest>()
             .AddKeyedSingleton<ITaskHandler, FinalizeTask>((JobKind.Ingest, TaskKind.Finalize))
             .AddKeyedSingleton<ITaskHandler, MuxTask>((JobKind.Transcode, TaskKind.Finalize))
             .AddKeyedSingleton<ITaskHandler, DistributeTask>((JobKind.Distribute, TaskKind.Finalize))

@@ -87,7 +87,8 @@ public sealed partial class WorkLoop(
         }
 
         notifications.SetFull(false);
-        var claim = await ClaimAsync(new(free, slots.Total, transcoder.MaxConcurrent), ct);
+        ClaimRoom room = new(free, slots.Total, transcoder.MaxConcurrent) { Encoders = [.. fitness.Encoders, .. fitness.AudioEncoders] };
+        var claim = await ClaimAsync(room, ct);
         notifications.Claimed();
         if (claim.Task is { } task)
         {

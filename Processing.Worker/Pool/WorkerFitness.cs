@@ -41,6 +41,9 @@ public sealed partial class WorkerFitness(
     /// <summary>ffmpeg's names of the video encoders found by the last check. Empty before the first.</summary>
     public IReadOnlyList<string> Encoders => ffmpeg.Build?.VideoEncoders ?? [];
 
+    /// <summary>The same for audio.</summary>
+    public IReadOnlyList<string> AudioEncoders => ffmpeg.Build?.AudioEncoders ?? [];
+
     /// <returns><see cref="Fault"/>, after another check if the last one is old.</returns>
     public async Task<WorkerFault?> CheckIfOldAsync(CancellationToken ct) =>
         time.GetElapsedTime(_checkedAt) < (Fault is null ? _every : _everyWhileUnfit)

@@ -99,16 +99,17 @@ public sealed partial class ScratchSpace : IDisposable
     }
 
     /// <summary>Checks that a file of this size leaves the reserve free.</summary>
+    /// <param name="heldBytes">What the task already has on the disk.</param>
     /// <exception cref="ScratchFullException">Too little space is free now.</exception>
     /// <exception cref="ScratchTooSmallException">The disk would be too small even if it were empty.</exception>
-    public void Admit(long bytes)
+    public void Admit(long bytes, long heldBytes = 0)
     {
         DriveInfo disk = new(Root);
-        if (disk.TotalSize - bytes < _reserveBytes)
+        if (disk.TotalSize - heldBytes - bytes < _reserveBytes)
         {
             throw new ScratchTooSmallException(
-                $"The scratch disk has {disk.TotalSize} bytes, but {bytes} bytes plus a reserve of {_reserveBytes} are needed. "
-                    + "Use a larger disk."
+                $"The scratch disk has {disk.TotalSize} bytes, but {heldBytes + bytes} bytes plus a reserve of {_reserveBytes} "
+                    + "are needed. Use a larger disk."
             );
         }
 

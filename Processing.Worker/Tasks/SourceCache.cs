@@ -54,7 +54,7 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
         try
         {
             var bytes = await objects.SizeAsync(key, CancellationToken.None) ?? throw Missing();
-            scratch.Admit(bytes);
+            Admit(bytes, heldBytes: 0);
             // Allocated now, so that the space is not promised to another source as well.
             using (var file = File.OpenHandle(entry.Path, FileMode.CreateNew, FileAccess.Write, preallocationSize: bytes))
             {
@@ -69,7 +69,7 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
                 {
                     throw Missing();
                 }
-            });
+            }) { MinSkippedBytes = options.MinSkippedBytes, AdmitCopies = copies => Admit(copies, heldBytes: bytes) };
         }
         catch
         {
@@ -85,11 +85,34 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
 
     private static MediaFailureException Missing() => new(new(FailureCategory.Storage, "The source is missing from the store.", ""));
 
+    /// <summary>Unused sources must not keep a task waiting for space.</summary>
+    private void Admit(long bytes, long heldBytes)
+    {
+        try
+        {
+            scratch.Admit(bytes, heldBytes);
+        }
+        catch (ScratchFullException)
+        {
+            Shrink(0);
+            scratch.Admit(bytes, heldBytes);
+        }
+    }
+
     private void Leave(Entry entry)
     {
         lock (_gate)
         {
             entry.Users--;
+        }
+
+        Shrink(options.CacheBytes);
+    }
+
+    private void Shrink(long maxBytes)
+    {
+        lock (_gate)
+        {
             foreach (
                 var (key, oldest) in _entries
                     .Where(pair => pair.Value is { Users: 0, Creation.IsCompleted: true })
@@ -97,7 +120,7 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
                     .ToList()
             )
             {
-                if (_entries.Values.Sum(each => each.Bytes) <= options.CacheBytes)
+                if (_entries.Values.Sum(each => each.Bytes) <= maxBytes)
                 {
                     break;
                 }

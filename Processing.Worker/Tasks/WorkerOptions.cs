@@ -42,6 +42,10 @@ public sealed class WorkerOptions
     [Range(0, long.MaxValue, ErrorMessage = NotNegative)]
     public long ReserveBytes { get; set; } = 1L << 30;
 
+    /// <summary>The least video between two runs of an MP4's audio that the audio task skips, at the cost of a request.</summary>
+    [Range(1024, 1 << 30, ErrorMessage = Between)]
+    public long MinSkippedBytes { get; set; } = SourceFile.DefaultMinSkippedBytes;
+
     /// <summary>Parallel uploads of one task's files.</summary>
     [Range(1, 64, ErrorMessage = Between)]
     public int ParallelPuts { get; set; } = 4;

@@ -6,6 +6,7 @@ namespace Processing.Worker.Transcoding;
 /// <summary>Encodes one chunk of the video. As soon as it is committed, players can load its segments.</summary>
 public sealed class ChunkTask(
     SourceCache sources,
+    SourceDigest digest,
     TaskFiles files,
     ChunkEncoder encoder,
     TaskOutcomes outcomes,
@@ -25,9 +26,7 @@ public sealed class ChunkTask(
         var started = time.GetTimestamp();
         var index = task.Ordinal - FirstOrdinal;
         var encoding = encoder.EncodeAsync(plan.Result, index, source.File, scratch, progress, ct);
-        var hashing =
-            index == SourceDigest.ChunkOf(plan.Result) ? SourceDigest.EnsureAsync(outcomes, task, source.File, ct) : Task.CompletedTask;
-        await Task.WhenAll(encoding, hashing);
+        await Task.WhenAll(encoding, digest.BesideChunkAsync(task, plan.Result, index, source.File, encoding, ct));
         var result = await encoding;
         metrics.Encoded(plan.Result.DurationSeconds * result.Frames / plan.Result.Video!.Frames, time.GetElapsedTime(started));
         await files.PutAsync(context, result.Files);

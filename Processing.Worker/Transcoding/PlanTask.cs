@@ -8,6 +8,7 @@ namespace Processing.Worker.Transcoding;
 /// <summary>Probes the source and plans the job's other tasks.</summary>
 public sealed class PlanTask(
     SourceCache sources,
+    SourceDigest digest,
     MediaPlanner planner,
     TaskFiles files,
     TaskOutcomes outcomes,
@@ -31,11 +32,7 @@ public sealed class PlanTask(
             _ => JobSettings.Transcode(options, await jobs.TranscodeConfigAsync(task, ct)),
         };
         var plan = await planner.PlanAsync(source.File, scratch, settings, progress, ct);
-        if (SourceDigest.ChunkOf(plan) is null)
-        {
-            await SourceDigest.EnsureAsync(outcomes, task, source.File, ct);
-        }
-
+        await digest.AfterPlanAsync(task, plan, source.File, ct);
         await files.PutAsync(context, plan.Files);
         await faults.PassAsync(FaultPoint.TaskBeforeCommit, ct);
         var output = JsonSerializer.Serialize(new(task.LeaseToken, plan), TaskJson.Default.TaskOutputMediaPlan);
@@ -53,6 +50,8 @@ public sealed class PlanTask(
         )
         {
             HasOpening = plan.HasOpening,
+            VideoEncoders = [.. plan.Video?.Renditions.Select(each => each.Encoding.Codec).Distinct() ?? []],
+            AudioEncoders = [plan.Settings.AudioCodec],
         };
     }
 }

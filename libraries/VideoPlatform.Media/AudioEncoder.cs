@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Ffmpeg;
+using VideoPlatform.Media.Planning;
 
 namespace VideoPlatform.Media;
 
@@ -39,6 +40,19 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
     )
     {
         var offered = offer is null ? 0 : await OfferOpeningAsync(plan, source, scratchDir, offer, ct);
+        if (plan.Layout is not null && !source.IsComplete && await Mp4Index.FetchAsync(source, ct) is { } index)
+        {
+            await source.FetchSamplesAsync(index.AudioRanges(), ct);
+            try
+            {
+                return await EncodeAllAsync(plan, source, scratchDir, progress, offer is null ? null : CountAsync, offered, ct);
+            }
+            catch (MediaFailureException failure) when (failure.Failure.Category != FailureCategory.Timeout)
+            {
+                // Bytes that were not fetched look like damage. The whole source decides.
+            }
+        }
+
         await source.FetchAllAsync(ct);
         try
         {
@@ -47,6 +61,13 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         catch (MediaFailureException failure) when (FfmpegFailures.HasChangedAudio(failure.Failure))
         {
             return await EncodeChangingAsync(plan, source, scratchDir, progress, ct);
+        }
+
+        async Task<bool> CountAsync(int first, IReadOnlyList<TrackPart> parts, CancellationToken stop)
+        {
+            var isTaken = await offer!(first, parts, stop);
+            offered = isTaken ? first + parts[0].Segments.Count : offered;
+            return isTaken;
         }
     }
 
@@ -129,11 +150,20 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         }
     }
 
-    private static FfmpegCommand CommandOf(MediaPlan plan, SourceFile source, string workDir, double? seconds) =>
-        FfmpegCommand.Of(plan.Settings, AudioArguments.Build(plan, source.Path, seconds), workDir, source.Path) with
+    private static FfmpegCommand CommandOf(MediaPlan plan, SourceFile source, string workDir, double? seconds)
+    {
+        // Segments are published while ffmpeg runs, so it must fail at a hole, and not fill it with silence.
+        string[] strictness = source.IsComplete ? [] : ["-xerror"];
+        return FfmpegCommand.Of(
+            plan.Settings,
+            [.. strictness, .. AudioArguments.Build(plan, source.Path, seconds)],
+            workDir,
+            source.Path
+        ) with
         {
             Niceness = plan.HasOpening ? NicenessBesideOpening : FfmpegSandbox.DefaultNiceness,
         };
+    }
 
     /// <summary>Offers the first segments before the rest of the source is fetched.</summary>
     /// <returns>The number of segments that were taken.</returns>

@@ -23,7 +23,7 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         var chunk = chunkIndex == 0 && plan.HasOpening ? plan.Chunks[0] : plan.Chunks[chunkIndex] with { SecondHalf = null };
         plan = plan.For(chunk);
         var path = source.Path;
-        await source.FetchAsync(plan.Layout?.RangesOf(chunk.FirstSegment + chunk.SegmentCount) ?? [(0, source.Bytes)], ct);
+        await source.FetchAsync(plan.Layout?.RangesOf(chunk) ?? [(0, source.Bytes)], ct);
         if (!source.IsComplete && await TryQuickWaysAsync(isPartial: true) is { } early)
         {
             return early;

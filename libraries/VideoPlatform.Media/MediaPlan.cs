@@ -96,14 +96,6 @@ public sealed record MediaPlan : IJsonOnDeserialized
             : result;
 }
 
-/// <param name="SegmentEnds">For each segment, the position up to which the source is read for its picture and sound.</param>
-/// <param name="MediaEnd">The position after the media data. The index can follow there.</param>
-public sealed record SourceLayout(IReadOnlyList<long> SegmentEnds, long MediaEnd)
-{
-    /// <summary>Returns the bytes that are needed to encode the first <paramref name="segments"/> segments.</summary>
-    public IEnumerable<(long Start, long End)> RangesOf(int segments) => [(0, SegmentEnds[segments - 1]), (MediaEnd, long.MaxValue)];
-}
-
 /// <summary>What the probe found. Stored as the version's probe data.</summary>
 /// <param name="DurationSeconds">Duration that the container declares, or 0 if it declares none.</param>
 /// <param name="Width">Coded width, or 0 without video.</param>

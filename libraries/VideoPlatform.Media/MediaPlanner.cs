@@ -38,7 +38,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
                 return plan;
             }
             await source.FetchAllAsync(ct);
-            return await PlanAsync(source.Path, workDir, scratchDir, settings, progress, ct);
+            return await PlanAsync(source, workDir, scratchDir, settings, progress, ct);
         }
         catch (MediaFailureException failure) when (failure.Failure.Category is FailureCategory.Unknown or FailureCategory.Crash)
         {
@@ -84,7 +84,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             SourceReading reading = new(probe, await SourceHeader.ReadAsync(source.Path, probe, ct), probe, samples, index);
             Check(reading, isWhole: false);
             var plan = Assemble(source.Path, reading, settings);
-            return reading.Header.ChangesSpeed ? null : plan with { Layout = mp4.LayoutOf(plan, index) };
+            return reading.Header.ChangesSpeed ? null : plan with { Layout = mp4.LayoutOf(plan, index, probe.StartSeconds) };
         }
         catch (MediaFailureException)
         {
@@ -93,7 +93,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
     }
 
     private async Task<MediaPlan> PlanAsync(
-        string path,
+        SourceFile source,
         string workDir,
         string scratchDir,
         MediaSettings settings,
@@ -101,6 +101,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         CancellationToken ct
     )
     {
+        var path = source.Path;
         var prober = new SourceProbe(ffmpeg, settings, workDir);
         var original = await prober.ProbeUploadAsync(path, ct);
         var header = await SourceHeader.ReadAsync(path, original, ct);
@@ -115,6 +116,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
                 await PictureSamples.ReadAsync(prober, path, original, ct); // its refusal names the codec, unlike the muxer's
             }
             var lacksTimes = Normalizer.MayLackTimes(original) && (await PictureSamples.ReadAsync(prober, path, original, ct)).IsReordered;
+            source.AdmitCopies?.Invoke(Normalizer.CopiesOf(original) * source.Bytes);
             var normalizer = new Normalizer(ffmpeg, settings);
             normalized = await normalizer.RemuxAsync(path, original, header, lacksTimes, widening, workDir, scratchDir, ct);
             readPath = Path.GetFullPath(normalized.File.PathIn(scratchDir));
@@ -140,6 +142,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         {
             return plan;
         }
+        source.AdmitCopies?.Invoke(2 * source.Bytes); // the tracks, and their segments
         var copying = plan with { Video = plan.Video! with { Segments = segments }, Chunks = [] };
         var copied = await new StreamCopier(ffmpeg).CopyAsync(copying, index.Frames!, readPath, workDir, scratchDir, ct);
         return copied is null ? plan : copying with { Copied = copied };

@@ -45,7 +45,9 @@ internal static class SourceComparer
             comparisons.Add(new(name, Math.Round(source, 3), Math.Round(output, 3), Math.Abs(source - output) <= tolerance));
             if (!comparisons[^1].Matches)
             {
-                warnings.Add(new(code, $"The {name} is {output:0.00}{unit}, but the uploaded file declares {source:0.00}{unit}."));
+                // Audio is compared with the plan, which counts the file's packets and pads a short track to the video's end.
+                var basis = code == WarningCodes.AudioLength ? "the uploaded file's timestamps call for" : "the uploaded file declares";
+                warnings.Add(new(code, $"The {name} is {output:0.00}{unit}, but {basis} {source:0.00}{unit}."));
             }
         }
     }

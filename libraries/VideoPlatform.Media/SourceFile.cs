@@ -12,83 +12,113 @@ public delegate Task RangeDownload(long start, long end, CancellationToken ct);
 [SuppressMessage("Design", "CA1001", Justification = "A SemaphoreSlim whose wait handle is never used holds no resource.")]
 public sealed class SourceFile
 {
+    /// <summary>Half a second of video at 2 Mbit/s, and more than most single frames.</summary>
+    public const int DefaultMinSkippedBytes = 128 << 10;
+
     private const int BlockBytes = 64 << 10;
+    private const int MaxRequestBytes = 16 << 20;
 
-    /// <summary>16 MiB.</summary>
-    private const int MaxRequestBlocks = 256;
+    /// <summary>Stores limit the rate of a connection, and small requests mostly wait.</summary>
+    private const int ParallelRequests = 16;
 
-    /// <summary>Stores limit the rate of a connection.</summary>
-    private const int ParallelRequests = 4;
+    /// <summary>Callers take turns, so that a task which needs a little does not wait for the end of another's long download.</summary>
+    private const int TurnBytes = 4 * MaxRequestBytes;
+
+    private const int TurnRanges = 4 * ParallelRequests;
 
     private readonly SemaphoreSlim _downloading = new(1);
     private readonly RangeDownload? _download;
-    private readonly bool[] _missing;
+    private readonly MissingRanges _missing;
 
     /// <param name="path">An existing file with the source's length.</param>
     /// <param name="download"><see langword="null"/> if the file has all its bytes.</param>
     public SourceFile(string path, RangeDownload? download = null)
     {
         (Path, Bytes, _download) = (System.IO.Path.GetFullPath(path), new FileInfo(path).Length, download);
-        _missing = new bool[(Bytes + BlockBytes - 1) / BlockBytes];
-        Array.Fill(_missing, download is not null);
+        _missing = new(download is null ? 0 : Bytes);
     }
 
     public string Path { get; }
 
     public long Bytes { get; }
 
-    public bool IsComplete => !_missing.Contains(true);
+    public bool IsComplete => _missing.IsEmpty;
+
+    /// <summary>The smallest gap between two samples that is worth another request.</summary>
+    public long MinSkippedBytes { get; init; } = DefaultMinSkippedBytes;
+
+    /// <summary>Called with the size of the copies that are about to be written beside the file. Throws if they would not fit.</summary>
+    public Action<long>? AdmitCopies { get; init; }
 
     public Task FetchAllAsync(CancellationToken ct) => FetchAsync([(0, Bytes)], ct);
 
-    /// <summary>Downloads what is missing of these ranges. After a failure or a cancellation, the next call continues.</summary>
+    /// <summary>Downloads what is missing of the blocks with these ranges. After a failure, the next call continues.</summary>
     /// <param name="ranges">In bytes, without their ends. They can overlap, and exceed the file.</param>
-    public async Task FetchAsync(IEnumerable<(long Start, long End)> ranges, CancellationToken ct)
+    public Task FetchAsync(IEnumerable<(long Start, long End)> ranges, CancellationToken ct) =>
+        DownloadAsync(Join(ranges.Select(range => (Floor(range.Start), Floor(Math.Min(range.End, Bytes) + BlockBytes - 1))), 1), ct);
+
+    /// <summary>Downloads many small ranges, and the gaps between them that are below <see cref="MinSkippedBytes"/>.</summary>
+    public Task FetchSamplesAsync(IEnumerable<(long Start, long End)> ranges, CancellationToken ct) =>
+        DownloadAsync(Join(ranges, MinSkippedBytes), ct);
+
+    private static long Floor(long position) => position / BlockBytes * BlockBytes;
+
+    private List<(long Start, long End)> Join(IEnumerable<(long Start, long End)> ranges, long minGap)
     {
-        var wanted = new bool[_missing.Length];
-        foreach (var (start, end) in ranges)
+        List<(long Start, long End)> joined = [];
+        foreach (var (start, end) in ranges.Select(range => (range.Start, Math.Min(range.End, Bytes))).Order())
         {
-            for (var block = start / BlockBytes; block < wanted.Length && block * BlockBytes < end; block++)
+            if (joined is [.., var last] && start - last.End < minGap)
             {
-                wanted[block] = true;
+                joined[^1] = (last.Start, Math.Max(last.End, end));
+            }
+            else
+            {
+                joined.Add((start, end));
             }
         }
+        return joined;
+    }
 
-        // Callers take turns, so that a task which needs a little does not wait for the end of another's long download.
-        while (Requests(wanted).Any())
+    private async Task DownloadAsync(List<(long Start, long End)> ranges, CancellationToken ct)
+    {
+        foreach (var turn in Turns(ranges).Where(turn => turn.SelectMany(_missing.Within).Any()))
         {
             await _downloading.WaitAsync(ct);
             try
             {
-                await Task.WhenAll(Requests(wanted).Take(ParallelRequests).Select(DownloadAsync));
+                await Parallel.ForEachAsync(
+                    turn.SelectMany(_missing.Within),
+                    new ParallelOptions { MaxDegreeOfParallelism = ParallelRequests, CancellationToken = ct },
+                    async (range, stop) =>
+                    {
+                        await _download!(range.Start, range.End, stop);
+                        _missing.Remove(range.Start, range.End);
+                    }
+                );
             }
             finally
             {
                 _downloading.Release();
             }
         }
-
-        async Task DownloadAsync((int First, int End) blocks)
-        {
-            await _download!((long)blocks.First * BlockBytes, Math.Min((long)blocks.End * BlockBytes, Bytes), ct);
-            Array.Clear(_missing, blocks.First, blocks.End - blocks.First);
-        }
     }
 
-    /// <summary>Returns the runs of blocks that are wanted and missing.</summary>
-    private IEnumerable<(int First, int End)> Requests(bool[] wanted)
+    private static IEnumerable<List<(long Start, long End)>> Turns(List<(long Start, long End)> ranges)
     {
-        for (int first = 0, end; first < wanted.Length; first = Math.Max(end, first + 1))
+        List<(long Start, long End)> turn = [];
+        foreach (var (first, end) in ranges)
         {
-            end = first;
-            while (end < wanted.Length && end - first < MaxRequestBlocks && wanted[end] && _missing[end])
+            for (var start = first; start < end; start += MaxRequestBytes)
             {
-                end++;
-            }
-            if (end > first)
-            {
-                yield return (first, end);
+                turn.Add((start, Math.Min(end, start + MaxRequestBytes)));
+                if (turn.Count == TurnRanges || turn.Sum(range => range.End - range.Start) >= TurnBytes)
+                {
+                    yield return turn;
+                    turn = [];
+                }
             }
         }
+        yield return turn;
     }
 }

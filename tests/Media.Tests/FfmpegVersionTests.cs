@@ -21,6 +21,7 @@ public sealed class FfmpegVersionTests
         Assert.Equal(await Tool.HasSrtAsync(), build.HasSrt);
         Assert.Contains("libx264", build.VideoEncoders);
         Assert.DoesNotContain("aac", build.VideoEncoders);
+        Assert.Contains("aac", build.AudioEncoders);
     }
 
     [Theory]

@@ -194,7 +194,7 @@ public sealed class PartialSourceTests
         Assert.Equal((true, 0), (source.IsComplete, source.Bytes));
     }
 
-    private static Task<string> SourceAsync() =>
+    internal static Task<string> SourceAsync() =>
         Sources.ClipAsync(
             "partial",
             "mp4",
@@ -204,7 +204,7 @@ public sealed class PartialSourceTests
         );
 
     /// <summary>Returns a copy of which nothing has been fetched.</summary>
-    private static async Task<SourceFile> RemoteAsync(string path)
+    internal static async Task<SourceFile> RemoteAsync(string path, Action<long>? fetched = null)
     {
         var content = await File.ReadAllBytesAsync(path, Ct);
         var copy = await Sources.WriteAsync(new byte[content.Length], "bin");
@@ -212,20 +212,25 @@ public sealed class PartialSourceTests
         {
             using var file = File.OpenHandle(copy, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
             await RandomAccess.WriteAsync(file, content.AsMemory((int)start..(int)end), start, ct);
+            fetched?.Invoke(end - start);
         });
     }
 
     private static Task<MediaPlan> PlanAsync(SourceFile source, MediaSettings settings) =>
         new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(source, Sources.NewFolder("plan"), settings, null, Ct);
 
-    private static async Task<MediaPlan> PlanAsync(string path, bool isLayoutWrong)
+    internal static async Task<MediaPlan> PlanAsync(string path, bool isLayoutWrong = false)
     {
         var plan = await PlanAsync(new(path), _indexed);
         var layout = plan.Layout!;
         return isLayoutWrong
             ? plan with
             {
-                Layout = layout with { SegmentEnds = [.. layout.SegmentEnds.Select(end => end * 2 / 5)] },
+                Layout = layout with
+                {
+                    SegmentEnds = [.. layout.SegmentEnds.Select(end => end * 2 / 5)],
+                    Chunks = [.. layout.Chunks!.Select(range => range with { End = range.End * 2 / 5 })],
+                },
             }
             : plan;
     }

@@ -29,7 +29,8 @@ internal static class FairQueueing
     /// <summary>
     /// Whether the run of task $1 must yield to an owner who has credit left and waiting work, but no running task. $2 is
     /// <see cref="Seconds"/>. The newest run of the most served owner yields, if that owner is at least one turn ahead and has no credit
-    /// left. So new owners do not stop each other. Each task yields at most once, so it always finishes.
+    /// left. So new owners do not stop each other. Each task yields at most once, so it always finishes. Work that the run's
+    /// worker could not claim with its encoders, $3, does not count.
     /// </summary>
     public const string YieldsSql = $"""
         select coalesce((
@@ -42,7 +43,7 @@ internal static class FairQueueing
                     and not exists (select from tasks l where l.owner = n.owner and l.state = 'leased')
                 and exists (select from tasks w join jobs j on j.id = w.job_id
                     where w.owner = n.owner and w.state = 'runnable' and w.run_after < now() - interval '1 s'
-                        and j.state in ('queued', 'processing')))
+                        and w.encoders <@ $3 and j.state in ('queued', 'processing')))
             order by total.seconds desc, r.started_at desc, r.id limit 1), false)
         """;
 

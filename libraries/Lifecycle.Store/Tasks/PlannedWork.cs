@@ -16,6 +16,12 @@ public sealed record PlannedWork(IReadOnlyList<double> Chunks, double? Audio, in
     /// </summary>
     public bool HasOpening { get; init; }
 
+    /// <summary>ffmpeg's names of the encoders that a worker needs to claim a chunk.</summary>
+    public IReadOnlyList<string> VideoEncoders { get; init; } = [];
+
+    /// <summary>The same for the audio task.</summary>
+    public IReadOnlyList<string> AudioEncoders { get; init; } = [];
+
     /// <summary>The joining task's share of the work, compared with the tasks that it joins.</summary>
     private const double FinalShare = 0.03;
 

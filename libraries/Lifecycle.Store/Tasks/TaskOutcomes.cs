@@ -54,8 +54,9 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                 var created = work.Tasks.ToList();
                 await transaction.Connection.ExecuteAsync(
                     """
-                    insert into tasks (id, job_id, video_id, kind, ordinal, state, weight, slots, priority, job_sequence, owner)
-                    select id, $1, $2, kind, ordinal, state, weight, slots, $3, $4, (select owner from tasks where id = $11)
+                    insert into tasks (id, job_id, video_id, kind, ordinal, state, weight, slots, priority, job_sequence, owner, encoders)
+                    select id, $1, $2, kind, ordinal, state, weight, slots, $3, $4, (select owner from tasks where id = $11),
+                        case kind when 'chunk' then $12 when 'audio' then $13 else '{}' end
                     from unnest($5, $6, $7, $8, $9, $10) as task (id, kind, ordinal, state, weight, slots)
                     """,
                     [
@@ -70,24 +71,14 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                         created.Select(each => (float)each.Weight).ToArray(),
                         created.Select(each => each.Slots).ToArray(),
                         task.TaskId,
+                        work.VideoEncoders.ToArray(),
+                        work.AudioEncoders.ToArray(),
                     ],
                     ct
                 );
                 var runnable = created.Count(each => each.Trigger == TaskTrigger.Created);
                 await transaction.PermitAsync(job, runnable, ct);
             },
-            ct
-        );
-
-    /// <summary>Whether the video's bytes arrived in parts, so that the whole source has not been hashed yet.</summary>
-    public Task<bool> LacksSourceDigestAsync(Guid videoId, CancellationToken ct) =>
-        database.Source.ScalarAsync<bool>("select source_sha256 is null from videos where id = $1", [videoId], ct);
-
-    /// <summary>Stores the SHA-256 of the source of a task's video. Does nothing if the lease was lost.</summary>
-    public Task StoreSourceDigestAsync(ClaimedTask task, byte[] sha256, CancellationToken ct) =>
-        database.Source.ExecuteAsync(
-            "update videos v set source_sha256 = $3 from tasks t where t.id = $1 and t.lease_token = $2 and v.id = t.video_id",
-            [task.TaskId, task.LeaseToken, sha256],
             ct
         );
 

@@ -11,7 +11,12 @@ public static class TaskStoreServices
     public static IServiceCollection AddTaskStore(this IServiceCollection services)
     {
         services.TryAddSingleton<RetrySchedule>();
-        return services.AddJobStore().AddStore<TaskQueue>().AddStore<TaskOutcomes>().AddStore<StalledWorkRecovery>();
+        return services
+            .AddJobStore()
+            .AddStore<TaskQueue>()
+            .AddStore<TaskOutcomes>()
+            .AddStore<SourceDigests>()
+            .AddStore<StalledWorkRecovery>();
     }
 }
 
@@ -40,6 +45,9 @@ public sealed record ClaimedTask(
     /// <summary>The time between the task becoming due and its claim.</summary>
     public TimeSpan Waited { get; init; }
 
+    /// <summary>The encoders of the worker that has claimed it.</summary>
+    internal string[] WorkerEncoders { get; init; } = [];
+
     internal const string Columns =
         "t.id, t.job_id, t.video_id, t.kind, t.ordinal, t.attempt, j.version, t.lease_token, j.trace_parent, j.kind, t.slots";
 
@@ -63,7 +71,11 @@ public sealed record ClaimedTask(
 /// <param name="Free">The worker's free slots.</param>
 /// <param name="Slots">All slots of the worker. A task that needs more takes all of them.</param>
 /// <param name="MaxJobs">The maximum number of jobs in the whole pool with running tasks.</param>
-public sealed record ClaimRoom(int Free, int Slots, int MaxJobs);
+public sealed record ClaimRoom(int Free, int Slots, int MaxJobs)
+{
+    /// <summary>The encoders of the worker's ffmpeg. Tasks that need another are left to other workers.</summary>
+    public IReadOnlyList<string> Encoders { get; init; } = [];
+}
 
 public enum HeartbeatResponse
 {
@@ -104,15 +116,17 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
         select t.id, t.job_id, t.video_id, least(t.slots, $2) from turns o cross join lateral (
             select t.id, t.job_id, t.video_id, t.slots, t.job_sequence, t.priority from tasks t join jobs j on j.id = t.job_id
             where t.owner = o.owner and t.state = 'runnable' and t.run_after <= now() and j.state in ('queued', 'processing')
+            and t.encoders <@ $4
             and ((select count(distinct job_id) from tasks where state = 'leased') < $1
                 or exists (select from tasks l where l.job_id = t.job_id and l.state = 'leased'))
             order by t.priority desc, t.job_sequence, t.ordinal, t.kind limit 1) t
         order by t.priority < {BeforeAllTurns}, floor((o.served + {FairQueueing.RunningSql}) / $3), t.job_sequence limit 1
         """;
 
-    /// <summary>Claims the first task in order if the worker has enough free slots.</summary>
+    /// <summary>Claims the first task in order for which the worker has the encoders, if it has enough free slots.</summary>
     public async Task<ClaimResult> ClaimAsync(string workerId, ClaimRoom room, CancellationToken ct)
     {
+        var encoders = room.Encoders.ToArray();
         while (true)
         {
             await using var transaction = await database.BeginAsync(ct);
@@ -120,7 +134,7 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
             if (
                 await transaction.Connection.FirstAsync(
                     _firstDue,
-                    [room.MaxJobs, room.Slots, FairQueueing.Seconds],
+                    [room.MaxJobs, room.Slots, FairQueueing.Seconds, encoders],
                     row => new Candidate(row.GetGuid(0), row.GetGuid(1), row.GetGuid(2), row.GetInt32(3)),
                     ct
                 )
@@ -143,7 +157,7 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
             )
             {
                 await transaction.CommitAsync(ct);
-                return new(task, null);
+                return new(task with { WorkerEncoders = encoders }, null);
             }
         }
     }
@@ -171,7 +185,7 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
         );
         return job is null ? HeartbeatResponse.Lost
             : JobLifecycle.Table.Parse(job) != JobState.Processing
-            || await database.Source.ScalarAsync<bool>(FairQueueing.YieldsSql, [task.TaskId, FairQueueing.Seconds], ct)
+            || await database.Source.ScalarAsync<bool>(FairQueueing.YieldsSql, [task.TaskId, FairQueueing.Seconds, task.WorkerEncoders], ct)
                 ? HeartbeatResponse.Stop
             : HeartbeatResponse.Continue;
     }

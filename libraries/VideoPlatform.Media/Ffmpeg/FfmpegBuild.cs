@@ -12,6 +12,8 @@ public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncod
     /// <inheritdoc cref="FfmpegPipeCommand.Tool"/>
     public string Tool { get; init; } = "ffmpeg";
 
+    public IReadOnlyList<string> AudioEncoders { get; init; } = [];
+
     public string Version => WordAfter("version") ?? "of an unknown version";
 
     public bool HasSrt => Words.Contains("--enable-libsrt");
@@ -54,7 +56,8 @@ public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncod
 
     private static async Task<FfmpegBuild> ReadAsync(FfmpegRunner ffmpeg, string tool, string workDir, CancellationToken ct)
     {
-        List<string> encoders = [];
+        List<string> video = [];
+        List<string> audio = [];
         var banner = await ffmpeg.RunAsync(
             new FfmpegCommand
             {
@@ -66,16 +69,19 @@ public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncod
                 OnLine = line =>
                 {
                     // " V....D libx264              libx264 H.264 ...": kind and abilities, name, description.
-                    if (line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [['V', ..], not "=" and var name, _, ..])
+                    if (
+                        line.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                        is [[('V' or 'A') and var kind, ..], not "=" and var name, _, ..]
+                    )
                     {
-                        encoders.Add(name);
+                        (kind == 'V' ? video : audio).Add(name);
                     }
                     return true;
                 },
             },
             ct
         );
-        return new(banner, encoders) { Tool = tool };
+        return new(banner, video) { Tool = tool, AudioEncoders = audio };
     }
 
     /// <returns>Why this build cannot pull a live input, for the stream's owner, or <see langword="null"/> if it can.</returns>

@@ -20,7 +20,7 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
     private const int ReadAhead = 96;
 
     /// <summary>The demuxer seeks by decode times, so this near to a key frame it can choose the neighbour.</summary>
-    private const double SeekToleranceSeconds = 0.2;
+    public const double SeekToleranceSeconds = 0.2;
 
     /// <summary>H.264, HEVC (also with Dolby Vision) and MPEG-4 audio. Only the probe shows whether the latter is AAC.</summary>
     private static readonly string[] _codings = ["avc1", "avc3", "hvc1", "hev1", "dvh1", "dvhe", "mp4a"];
@@ -105,8 +105,15 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
 
     private static int LastUntil(double[] times, double end) => Math.Max(0, Array.FindLastIndex(times, time => time <= end));
 
-    /// <summary>Finds how much of the file each segment of a plan needs.</summary>
-    public SourceLayout LayoutOf(MediaPlan plan, SourceIndex index)
+    /// <summary>Returns the bytes that ffmpeg reads if it discards the video.</summary>
+    public IEnumerable<(long Start, long End)> AudioRanges() =>
+        Tracks
+            .Values.Where(track => !track.IsVideo)
+            .SelectMany(track => track.Offsets.Select((offset, sample) => (offset, track.EndOf(sample))))
+            .Concat([(0, ProbedBytes), (MediaEnd, long.MaxValue)]);
+
+    /// <summary>Finds how much of the file each segment and each chunk of a plan needs.</summary>
+    public SourceLayout LayoutOf(MediaPlan plan, SourceIndex index, double startSeconds)
     {
         var ends = new long[plan.Video!.Segments.Count];
         foreach (var (stream, track) in Tracks)
@@ -122,7 +129,7 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
                 ends[segment] = Math.Max(ends[segment], track.EndOf(sample + ReadAhead));
             }
         }
-        return new(ends, MediaEnd);
+        return new(ends, MediaEnd) { ProbedBytes = ProbedBytes, Chunks = ChunkRanges.Of(Video, plan, startSeconds) };
     }
 
     /// <returns>No tracks if any of them cannot be read.</returns>

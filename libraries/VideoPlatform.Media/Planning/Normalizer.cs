@@ -26,6 +26,9 @@ internal sealed class Normalizer(FfmpegRunner ffmpeg, MediaSettings settings)
             ? probe.Video is not null && (header.IsRetimed || probe.Demuxer is not ("mov" or "matroska"))
             : header.IsRetimed || probe.Demuxer is "ogg" or "mpegts" or "mpeg" or "flv" or "aac";
 
+    /// <summary>Returns how many files of about the source's size exist together during the remux, besides the source.</summary>
+    public static int CopiesOf(IMediaAnalysis probe) => HasAspectInFrames(probe) ? 2 : 1;
+
     /// <summary>Timestamps of broadcasts can restart within a file. The duration is known only after ffmpeg has joined them.</summary>
     public static bool JoinsTimes(IMediaAnalysis probe) => probe.Demuxer is "mpegts" or "mpeg";
 
