@@ -33,6 +33,17 @@ public sealed record PlatformOptions(
     bool HasOpening = true
 )
 {
+    public int Workers { get; init; } = 2;
+
+    /// <summary>Leaves out the chunk store.</summary>
+    public bool IsMinimal { get; init; }
+
+    /// <summary>The heights of the renditions. Empty for the product's whole ladder.</summary>
+    public IReadOnlyList<int> Ladder { get; init; } = [1080, 720, 480];
+
+    /// <summary>Changes each worker's connection string for the object store.</summary>
+    public Func<string, string>? WorkerStorage { get; init; }
+
     /// <summary>Settings of Upload.Api with which one client can send as fast as it is answered.</summary>
     public static IReadOnlyDictionary<string, string> Unlimited { get; } =
         new Dictionary<string, string>(StringComparer.Ordinal)
@@ -48,16 +59,11 @@ public sealed record Account(Guid Id, string ApiKey, string Token);
 /// <summary>The product's AppHost with Release builds of the services, on free ports and with temporary state.</summary>
 public sealed class Platform : IAsyncDisposable
 {
-    private const int WorkerCount = 2;
-
-    /// <summary>The heights of three renditions.</summary>
-    private static readonly int[] _ladder = [1080, 720, 480];
-
     private readonly AppHostRun _run;
     private WebApplication? _member;
 
-    private Platform(AppHostRun run) =>
-        (_run, Workers) = (run, [.. Enumerable.Range(1, WorkerCount).Select(i => $"processing-worker-{i}")]);
+    private Platform(AppHostRun run, int workers) =>
+        (_run, Workers) = (run, [.. Enumerable.Range(1, workers).Select(i => $"processing-worker-{i}")]);
 
     public HttpClient Http { get; private set; } = null!;
 
@@ -74,14 +80,16 @@ public sealed class Platform : IAsyncDisposable
             await AppHostRun.CreateAsync(
                 [
                     "--ChunkStore:Open=true",
-                    $"--Replicas:processing-worker={WorkerCount}",
+                    $"--Replicas:processing-worker={options.Workers}",
+                    .. options.IsMinimal ? (string[])["--Minimal=true"] : [],
                     $"--Replicas:upload-api={options.ApiReplicas}",
                     $"--Replicas:streaming-api={options.ApiReplicas}",
                 ],
                 builder => Configure(builder, options),
                 ct,
                 withDashboard: options.AsShipped
-            )
+            ),
+            options.Workers
         );
         own(platform);
         await platform._run.StartAsync(ct);
@@ -102,12 +110,22 @@ public sealed class Platform : IAsyncDisposable
             worker["Worker__OpeningSegments"] = "0";
         }
 
-        foreach (var (i, height) in _ladder.Index())
+        foreach (var (i, height) in options.Ladder.Index())
         {
             worker[$"Worker__Heights__{i}"] = height.ToString(CultureInfo.InvariantCulture);
         }
 
         Set(builder, "processing-worker", worker);
+        foreach (var service in options.WorkerStorage is null ? [] : Replicas(builder, "processing-worker"))
+        {
+            service.WithEnvironment(async context =>
+            {
+                const string Name = "ConnectionStrings__storage";
+                var direct = await ((IValueProvider)context.EnvironmentVariables[Name]).GetValueAsync(context.CancellationToken);
+                context.EnvironmentVariables[Name] = options.WorkerStorage!(direct!);
+            });
+        }
+
         Set(
             builder,
             "upload-api",
@@ -132,19 +150,22 @@ public sealed class Platform : IAsyncDisposable
 
     private static void Set(IDistributedApplicationTestingBuilder builder, string prefix, IReadOnlyDictionary<string, string>? settings)
     {
-        foreach (
-            var service in builder
-                .Resources.OfType<ProjectResource>()
-                .Where(resource => resource.Name.StartsWith(prefix, StringComparison.Ordinal))
-                .ToList()
-        )
+        foreach (var service in Replicas(builder, prefix))
         {
             foreach (var (name, value) in settings ?? new Dictionary<string, string>(StringComparer.Ordinal))
             {
-                builder.CreateResourceBuilder(service).WithEnvironment(name, value);
+                service.WithEnvironment(name, value);
             }
         }
     }
+
+    private static List<IResourceBuilder<ProjectResource>> Replicas(IDistributedApplicationTestingBuilder builder, string prefix) =>
+        [
+            .. builder
+                .Resources.OfType<ProjectResource>()
+                .Where(resource => resource.Name.StartsWith(prefix, StringComparison.Ordinal))
+                .Select(builder.CreateResourceBuilder),
+        ];
 
     public Uri Endpoint(string resource, string name = "http") => _run.Application.GetEndpoint(resource, name);
 

@@ -20,10 +20,37 @@ public static class ProcessTimes
     /// <summary>CPU seconds of the process, and of all children that it has waited for.</summary>
     public static Cpu CpuSeconds(int pid)
     {
-        var stat = File.ReadAllText($"/proc/{pid}/stat");
-        // Starts after the name, which can contain anything. utime, stime, cutime and cstime are fields 14 to 17 of the line.
-        var fields = stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
+        var fields = StatOf(pid); // utime, stime, cutime and cstime are fields 14 to 17 of the line
         return new(Seconds(fields[11..13]), Seconds(fields[13..15]));
+    }
+
+    /// <summary>CPU seconds of the process and all its descendants, running or ended.</summary>
+    public static double TreeSeconds(int root)
+    {
+        List<(int Pid, string Parent, double Seconds)> all = [];
+        foreach (var folder in Directory.EnumerateDirectories("/proc"))
+        {
+            try
+            {
+                if (int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var pid) && StatOf(pid) is var fields)
+                {
+                    all.Add((pid, fields[1], Seconds(fields[11..15])));
+                }
+            }
+            catch (IOException)
+            {
+                // It has just ended.
+            }
+        }
+
+        return Sum(root);
+
+        double Sum(int pid) =>
+            all.Sum(each =>
+                each.Pid == pid ? each.Seconds
+                : each.Parent == $"{pid}" ? Sum(each.Pid)
+                : 0
+            );
     }
 
     /// <summary>Waits until the whole machine uses less than a quarter of a core for 0.4 s, or for 20 s.</summary>
@@ -57,6 +84,13 @@ public static class ProcessTimes
                 .Split((char[])[' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1],
             CultureInfo.InvariantCulture
         );
+
+    /// <summary>Returns the fields after the name, which can contain anything.</summary>
+    private static string[] StatOf(int pid)
+    {
+        var stat = File.ReadAllText($"/proc/{pid}/stat");
+        return stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
+    }
 
     private static double Seconds(string[] ticks) => ticks.Sum(each => double.Parse(each, CultureInfo.InvariantCulture)) / TicksPerSecond;
 }

@@ -24,6 +24,8 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["idle"] = IdleBench.RunAsync,
     ["large"] = LargeBench.RunAsync,
     ["crowd"] = CrowdBench.RunAsync,
+    ["scale"] = ScaleBench.RunAsync,
+    ["costs"] = CostsBench.RunAsync,
 };
 if (args is not [var name, ..] || !benches.TryGetValue(name, out var bench))
 {

@@ -23,6 +23,7 @@ public sealed class TcpProxy : IAsyncDisposable
     private volatile bool _isBroken;
     private volatile Task? _hold;
     private int _held;
+    private long _responseBytes;
 
     /// <param name="certificate">Adds TLS to the server.</param>
     public TcpProxy(string host, int port, X509Certificate2? certificate = null)
@@ -33,6 +34,9 @@ public sealed class TcpProxy : IAsyncDisposable
     }
 
     public int Port => ((IPEndPoint)_listener.LocalEndpoint).Port;
+
+    /// <summary>All that the server has sent.</summary>
+    public long ResponseBytes => Volatile.Read(ref _responseBytes);
 
     /// <summary>The number of answers that were held back.</summary>
     public int Held => Volatile.Read(ref _held);
@@ -152,6 +156,7 @@ public sealed class TcpProxy : IAsyncDisposable
                 await hold.WaitAsync(ct);
             }
 
+            Interlocked.Add(ref _responseBytes, count);
             await client.WriteAsync(buffer.AsMemory(0, count), ct);
         }
     }
