@@ -31,8 +31,8 @@ internal sealed partial class ComposeFile(JsonNode manifest)
     private static readonly Dictionary<string, string[]> _furtherVariables = new(StringComparer.Ordinal)
     {
         ["processing-worker"] = ["Worker__WorkersPerMachine: \"${WORKERS_PER_MACHINE:-1}\""],
-        ["upload-api"] = ["Mail__Password: \"${MAIL_PASSWORD:-}\""],
-        ["web"] = ["Oidc__ClientSecret: \"${OIDC_CLIENT_SECRET:-}\""],
+        ["upload-api"] = ["Mail__Password: \"${MAIL_PASSWORD}\""],
+        ["web"] = ["Oidc__ClientSecret: \"${OIDC_CLIENT_SECRET}\""],
     };
 
     /// <summary>The gateway's image also listens with TLS. Its plain port, where passwords could be read, is not published.</summary>
@@ -248,7 +248,7 @@ internal sealed partial class ComposeFile(JsonNode manifest)
             Line($"  {variable}: {Quote(Replaceable(variable, Resolve(value!.GetValue<string>())))}");
             if (variable == "ConnectionStrings__messaging")
             {
-                Line("  ConnectionStrings__external_messaging: \"${MESSAGING_CONNECTION:-}\"");
+                Line("  ConnectionStrings__external_messaging: \"${MESSAGING_CONNECTION}\"");
             }
         }
     }
@@ -259,10 +259,10 @@ internal sealed partial class ComposeFile(JsonNode manifest)
     /// </summary>
     private static string Replaceable(string variable, string value) =>
         variable == "ConnectionStrings__storage"
-            ? $"{value};${{STORAGE_CONNECTION:-}}"
+            ? $"{value};${{STORAGE_CONNECTION}}"
             : value
                 .Replace("Host=postgres;Port=5432", "${POSTGRES_SERVER:-Host=postgres;Port=5432}", StringComparison.Ordinal)
-                .Replace("${POSTGRES_PASSWORD};", "${POSTGRES_PASSWORD};${POSTGRES_ACCOUNT:-};", StringComparison.Ordinal);
+                .Replace("${POSTGRES_PASSWORD};", "${POSTGRES_PASSWORD};${POSTGRES_ACCOUNT};", StringComparison.Ordinal);
 
     /// <summary>Replaces references to other resources, such as <c>{postgres.bindings.tcp.port}</c>.</summary>
     private string Resolve(string text) => Reference().Replace(text, match => Resolve(match.Groups[1].Value.Split('.')));

@@ -45,6 +45,8 @@ public sealed class ManifestTests
         );
         folder.Delete(recursive: true);
         Assert.DoesNotContain(":latest", text, StringComparison.Ordinal);
+        // podman-compose 1.0 leaves a variable with an empty default as it is written.
+        Assert.DoesNotContain(":-}", new ComposeFile(JsonNode.Parse(text)!).Render(), StringComparison.Ordinal);
         ComposeFile compose = new(JsonNode.Parse(text)!);
         foreach (
             var (document, content) in (IEnumerable<(string, string)>)
