@@ -41,7 +41,11 @@ public sealed class RateLimitOptions : IValidatableObject
 
     /// <summary>New accounts from one address that can be created together.</summary>
     [Range(1, MaxBurst, ErrorMessage = "ratelimit:registrationBurst must be between 1 and 1000000.")]
-    public int RegistrationBurst { get; set; } = 20;
+    public int RegistrationBurst { get; set; } = 100;
+
+    /// <summary>People behind one address who can open a public page, or sign in, together.</summary>
+    [Range(0, 100_000, ErrorMessage = "ratelimit:usersPerAddress must be between 0 and 100000.")]
+    public int UsersPerAddress { get; set; } = 300;
 
     /// <summary>The limits of each tier, by the name in users.tier.</summary>
     public Dictionary<string, RateLimitTier> Tiers { get; set; } = [];
@@ -71,6 +75,8 @@ public sealed class RateLimitOptions : IValidatableObject
 
 public sealed class RateLimits
 {
+    private const int RequestsPerVisit = 3;
+
     private readonly Dictionary<string, RateLimit> _tiers = [];
     private readonly RateLimit _default;
 
@@ -81,6 +87,10 @@ public sealed class RateLimits
         Address = new("address", configured.RequestsPerSecond, configured.Burst);
         Registration = new("registration", configured.RegistrationsPerHour / 3600, configured.RegistrationBurst);
         Login = new("login", configured.LoginsPerMinute / 60, configured.LoginBurst);
+        var users = configured.UsersPerAddress;
+        Public = new("public", Address.PerSecond + (users / 2.0), Address.Burst + (RequestsPerVisit * users));
+        SignIn = new("sign-in", Address.PerSecond, Address.Burst + (RequestsPerVisit * users));
+        FailedSignIn = new("failed-sign-in", (configured.LoginsPerMinute + (users / 10.0)) / 60, Login.Burst + users);
         _tiers[User.DefaultTier] = _default;
         foreach (var (name, tier) in configured.Tiers)
         {
@@ -88,8 +98,17 @@ public sealed class RateLimits
         }
     }
 
-    /// <summary>For one client address: requests without an account.</summary>
+    /// <summary>For one client address: other requests without an account.</summary>
     public RateLimit Address { get; }
+
+    /// <summary>For one client address: reads that need no account.</summary>
+    public RateLimit Public { get; }
+
+    /// <summary>For one client address: requests that lead to an account. The rate is low, because most hash a password.</summary>
+    public RateLimit SignIn { get; }
+
+    /// <summary>For one client address: failed logins, so that one password cannot be tried with many names.</summary>
+    public RateLimit FailedSignIn { get; }
 
     /// <summary>For one client address: new accounts, because each gets its own quota and share of the workers.</summary>
     public RateLimit Registration { get; }

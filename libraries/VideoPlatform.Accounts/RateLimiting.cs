@@ -20,7 +20,8 @@ public sealed class DataPlaneAttribute : Attribute;
 
 /// <summary>
 /// Rate-limits all requests below the given paths, even if no route matches. An account has its own bucket. Logins and requests without an
-/// account use the client address's. Requests to the data plane with a valid credential are not counted.
+/// account use those of the client address, which many people can share. Requests to the data plane with a valid credential are not
+/// counted.
 /// </summary>
 internal sealed class RateLimiting(
     RequestDelegate next,
@@ -39,8 +40,6 @@ internal sealed class RateLimiting(
         }
 
         var endpoint = context.GetEndpoint();
-        // A login counts for its address even if the client sends a credential with it, because anyone can create many accounts.
-        var caller = endpoint?.Metadata.GetMetadata<IAllowAnonymous>() is null ? Caller.Of(context.User) : null;
         // A client with an upload token is authenticated, but is not the account.
         if (context.User.Identity is { IsAuthenticated: true } && endpoint?.Metadata.GetMetadata<DataPlaneAttribute>() is not null)
         {
@@ -48,18 +47,67 @@ internal sealed class RateLimiting(
             return;
         }
 
-        var decision = caller is null
-            ? await buckets.TakeAsync(ClientKey.Of(context.Connection.RemoteIpAddress), limits.Address, context.RequestAborted)
-            : await buckets.TakeAsync(ClientKey.Of(caller), limits.OfTier(caller.Tier), context.RequestAborted);
-        context.Response.Show(decision);
-        if (decision.Admitted)
+        var address = ClientKey.Of(context.Connection.RemoteIpAddress);
+        var isOpen = endpoint?.Metadata.GetMetadata<IAllowAnonymous>() is not null;
+        var isRead = HttpMethods.IsGet(context.Request.Method) || HttpMethods.IsHead(context.Request.Method);
+        var isSignIn = isOpen && !isRead;
+        var (key, limit) = Caller.Of(context.User) switch
         {
-            await next(context);
+            _ when isSignIn => ($"sign-in {address}", limits.SignIn), // even with a credential, because anyone can have many accounts
+            { } caller => (ClientKey.Of(caller), limits.OfTier(caller.Tier)),
+            null when isOpen || (isRead && HasEndedLogin(context.Request)) => ($"public {address}", limits.Public),
+            null => (address, limits.Address),
+        };
+        var decision = await buckets.TakeAsync(key, limit, context.RequestAborted);
+        context.Response.Show(decision);
+        await (
+            !decision.Admitted ? RefuseAsync(context, decision)
+            : isSignIn ? SignInAsync(context, $"failed-sign-in {address}")
+            : next(context)
+        );
+    }
+
+    /// <summary>
+    /// Browsers keep their cookies after the login has expired, so a class can arrive with one each. Any text that begins like a JWT is
+    /// taken for one: it gains only the limit that public routes have anyway.
+    /// </summary>
+    private static bool HasEndedLogin(HttpRequest request) => request.BearerCredential() is ['e', 'y', 'J', ..];
+
+    /// <summary>Counts the attempt as failed until it has ended otherwise, which bounds parallel attempts too.</summary>
+    private async Task SignInAsync(HttpContext context, string key)
+    {
+        var decision = await buckets.TakeAsync(key, limits.FailedSignIn, context.RequestAborted);
+        if (!decision.Admitted)
+        {
+            context.Response.Show(decision);
+            await RefuseAsync(context, decision);
             return;
         }
 
+        // Before the response, which the client can follow with its next request.
+        context.Response.OnStarting(() =>
+            context.Response.StatusCode == StatusCodes.Status401Unauthorized ? Task.CompletedTask : ReturnAsync(key)
+        );
+        await next(context);
+    }
+
+    private async Task ReturnAsync(string key)
+    {
+        try
+        {
+            using CancellationTokenSource limit = new(TimeSpan.FromSeconds(5));
+            await buckets.ReturnAsync(key, limits.FailedSignIn, limit.Token);
+        }
+        catch (Exception exception) when (exception is OperationCanceledException || Outages.IsOutage(exception))
+        {
+            // The bucket fills again by itself. The response must not be lost for it.
+        }
+    }
+
+    private Task RefuseAsync(HttpContext context, RateDecision decision)
+    {
         metrics.Refused(decision.Limit.Policy);
-        await decision.ToRefusal().ExecuteAsync(context);
+        return decision.ToRefusal().ExecuteAsync(context);
     }
 }
 
