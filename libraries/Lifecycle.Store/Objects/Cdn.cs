@@ -5,9 +5,11 @@ using System.Net.Sockets;
 namespace Lifecycle.Store.Objects;
 
 /// <summary>Section <c>Cdn</c>: an optional third-party CDN in front of the gateway.</summary>
-public sealed class CdnOptions
+public sealed class CdnOptions : IValidatableObject
 {
     public const string Section = "Cdn";
+
+    internal const string Cloudflare = "cloudflare";
 
     /// <summary>Start of playback links, such as <c>https://cdn.example.com</c>. Without it, they are paths on the gateway.</summary>
     [Url(ErrorMessage = "Cdn:BaseUrl must be a URL such as https://cdn.example.com.")]
@@ -19,6 +21,18 @@ public sealed class CdnOptions
 
     /// <summary>Sent as <c>Authorization: Bearer</c>.</summary>
     public string? PurgeToken { get; set; }
+
+    /// <summary>Selects the body of purge requests.</summary>
+    [AllowedValues("prefix", Cloudflare, ErrorMessage = "Cdn:PurgeFormat must be prefix or cloudflare.")]
+    public string PurgeFormat { get; set; } = "prefix";
+
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
+    {
+        if (PurgeFormat == Cloudflare && !Uri.TryCreate(BaseUrl, UriKind.Absolute, out _))
+        {
+            yield return new("Cloudflare's prefixes begin with the host. Set Cdn:BaseUrl, as in https://video.example.com.");
+        }
+    }
 }
 
 /// <summary>Purges deleted and private videos from a CDN, which would otherwise serve their immutable segments for a year.</summary>
@@ -36,7 +50,10 @@ public sealed class Cdn(IHttpClientFactory clients, IOptions<CdnOptions> options
 
         using HttpRequestMessage request = new(HttpMethod.Post, url)
         {
-            Content = JsonContent.Create(new { prefix = $"/stream/{videoId}/" }),
+            Content =
+                options.Value.PurgeFormat == CdnOptions.Cloudflare
+                    ? JsonContent.Create(new { prefixes = new[] { $"{new Uri(options.Value.BaseUrl!).IdnHost}/stream/{videoId}" } })
+                    : JsonContent.Create(new { prefix = $"/stream/{videoId}/" }),
         };
         request.Headers.Authorization = options.Value.PurgeToken is { Length: > 0 } token ? new("Bearer", token) : null;
         using var limit = ct.Within(_timeout);
