@@ -43,7 +43,7 @@ public static class Clients
             settings =>
             {
                 settings.ConnectionString = connection.ToPrimary().ConnectionString;
-                settings.DisableTracing = settings.DisableMetrics = !builder.ExportsTelemetry();
+                (settings.DisableTracing, settings.DisableMetrics) = (!builder.ExportsTelemetry(), !builder.ExportsMetrics());
                 settings.DisableHealthChecks = true; // the same check follows, under the connection's name
             },
             source => source.BeginSessionsWith($"set idle_in_transaction_session_timeout = {_idleInTransaction.TotalMilliseconds:0}")

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Diagnostics.Metrics;
 using System.Reflection;
 using OpenTelemetry;
 using OpenTelemetry.Metrics;
@@ -7,11 +8,14 @@ using OpenTelemetry.Trace;
 
 namespace VideoPlatform.ServiceDefaults;
 
-/// <summary>Exports traces, metrics and logs over OTLP if <c>OTEL_EXPORTER_OTLP_ENDPOINT</c> is set. Otherwise none are recorded.</summary>
+/// <summary>
+/// Exports traces, metrics and logs over OTLP if <c>OTEL_EXPORTER_OTLP_ENDPOINT</c> is set, and metrics to Prometheus if
+/// <c>Metrics:Port</c> is. What is not exported is not recorded.
+/// </summary>
 public static class OpenTelemetryDefaults
 {
-    /// <summary>Health checks, which are called every second and not traced.</summary>
-    private static readonly string[] _quietPaths = ["/alive", "/ready", "/health"];
+    /// <summary>Health checks and scrapes, which are frequent and not traced.</summary>
+    private static readonly string[] _quietPaths = ["/alive", "/ready", "/health", "/metrics"];
 
     private static readonly string _version = typeof(OpenTelemetryDefaults)
         .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
@@ -20,6 +24,12 @@ public static class OpenTelemetryDefaults
     /// <summary>Registers the sources and meters of the platform, the framework, the HTTP client and the runtime.</summary>
     public static WebApplicationBuilder ConfigureOpenTelemetry(this WebApplicationBuilder builder)
     {
+        builder.Services.AddValidatedOptions<MetricsOptions>(MetricsOptions.Section);
+        if (builder.ExportsMetrics())
+        {
+            builder.RecordMetrics();
+        }
+
         if (!builder.ExportsTelemetry())
         {
             return builder;
@@ -28,14 +38,6 @@ public static class OpenTelemetryDefaults
         builder.Logging.AddOpenTelemetry(logs => logs.IncludeFormattedMessage = logs.IncludeScopes = true);
         builder
             .Services.AddOpenTelemetry()
-            .ConfigureResource(resource => resource.AddAttributes([new("service.version", _version)]))
-            .WithMetrics(metrics =>
-                metrics
-                    .AddMeter("VideoPlatform.*", "Polly")
-                    .AddAspNetCoreInstrumentation()
-                    .AddHttpClientInstrumentation()
-                    .AddRuntimeInstrumentation()
-            )
             .WithTracing(traces =>
                 traces
                     .AddSource("VideoPlatform.*", "RabbitMQ.Client.Publisher")
@@ -50,6 +52,34 @@ public static class OpenTelemetryDefaults
             .UseOtlpExporter();
         return builder;
     }
+
+    private static void RecordMetrics(this WebApplicationBuilder builder)
+    {
+        var state = builder.Configuration["STATE_DIRECTORY"];
+        var telemetry = builder
+            .Services.AddOpenTelemetry()
+            .ConfigureResource(resource => resource.AddAttributes([new("service.version", _version)]))
+            .WithMetrics(metrics =>
+                metrics
+                    .AddMeter("VideoPlatform.*", "Polly")
+                    .AddAspNetCoreInstrumentation()
+                    .AddHttpClientInstrumentation()
+                    .AddRuntimeInstrumentation()
+                    .AddInstrumentation(services => new DiskMeter(
+                        services.GetRequiredService<IMeterFactory>(),
+                        [Path.GetTempPath(), state, .. services.GetOptions<MetricsOptions>().Folders]
+                    ))
+            );
+        if (builder.IsScraped())
+        {
+            telemetry.WithMetrics(metrics => metrics.AddPrometheusExporter());
+            builder.Services.AddHostedService<MetricsListener>();
+        }
+    }
+
+    internal static bool ExportsMetrics(this WebApplicationBuilder builder) => builder.ExportsTelemetry() || builder.IsScraped();
+
+    private static bool IsScraped(this WebApplicationBuilder builder) => !string.IsNullOrEmpty(builder.Configuration["Metrics:Port"]);
 
     /// <summary>
     /// Drops the traces of 429 responses, so that a flood of requests causes no flood of spans. Metrics still count them.

@@ -41,9 +41,11 @@ internal static class BackupTool
             }
 
             await using PlatformStores stores = new(settings);
+            Task<int> BackUpAsync() => new BackupCommand(stores, PlaceOf(line.PlaceOrFail), output).RunAsync(line, ct);
             return line.Command switch
             {
-                "backup" => await new BackupCommand(stores, PlaceOf(line.PlaceOrFail), output).RunAsync(line, ct),
+                "backup" when line.Has("--dry-run") => await BackUpAsync(),
+                "backup" => await BackupStatus.RecordAsync(stores.Videos, BackUpAsync, output),
                 "restore" => await new RestoreCommand(stores, PlaceOf(line.PlaceOrFail), output).RunAsync(line, ct),
                 _ => await new PlatformCheck(stores, line.Value("--from") is { } from ? PlaceOf(from) : null, output).RunAsync(line, ct),
             };

@@ -5,7 +5,7 @@ namespace Lifecycle.Store.Monitoring;
 public static class MonitoringStoreServices
 {
     public static IServiceCollection AddMonitoringStore(this IServiceCollection services) =>
-        services.AddWorkerStore().AddStore<StatisticsReader>();
+        services.AddWorkerStore().AddStore<StatisticsReader>().AddStore<BacklogReader>();
 }
 
 /// <summary>Statistics of the platform. "Lately" is the last 24 h, also for the averages, which are 0 without jobs.</summary>

@@ -84,6 +84,12 @@ internal static class MonitoringRoutes
             provider => TimeSpan.FromSeconds(provider.GetOptions<MonitoringOptions>().HealthCheckInterval),
             (sampler, ct) => sampler.ReadHealthAsync(ct)
         );
+        services.AddSingleton<BacklogMeter>();
+        services.AddPeriodicService<BacklogMeter>(
+            "backlog-sampler",
+            provider => TimeSpan.FromSeconds(provider.GetOptions<MonitoringOptions>().MetricsInterval),
+            (meter, ct) => meter.SampleAsync(ct)
+        );
         services.AddSingleton<PlatformHealthMonitor>();
         return services.AddHostedService(provider => provider.GetRequiredService<PlatformHealthMonitor>());
     }
