@@ -1,4 +1,4 @@
-# azd up: deploys the AppHost's manifest to Azure Container Apps. See docs/deploy.md.
+# azd up: deploys the services to Azure Container Apps, with stores of your own. It has not been run: see docs/azure.md.
 name: videoplatform
 services:
   app:

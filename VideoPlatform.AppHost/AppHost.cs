@@ -9,6 +9,7 @@ using VideoPlatform.AppHost.State;
 RunMode.ExplainRefusedStart();
 var builder = DistributedApplication.CreateBuilder(RunOptions.Parse(args));
 builder.PrepareRun();
+builder.PrepareAzure();
 
 // A connection string replaces each bundled server: docs/stores.md.
 var (videodb, storagedb) = builder.AddDatabases();
@@ -73,7 +74,6 @@ var web = builder.AddReplicas<Projects.VideoPlatform_Web>("web", builder.Count("
         })
         .WithIconName("Window"));
 
-var requestsPerSecond = builder.Configuration.GetValue("Gateway:RequestsPerSecond", 50); // per client address
 builder
     .AddNginx("gateway")
     .WithUpstream("UPLOAD_API", uploads)
@@ -83,8 +83,7 @@ builder
     .WithUpstream("STORAGE_METADATA", metadata)
     .WithUpstream("WEB", web)
     .WithEnvironment("GATEWAY_CACHE", builder.Configuration["GATEWAY_CACHE"] is "off" ? "off" : "segments")
-    .WithEnvironment("GATEWAY_RATE", requestsPerSecond.ToString())
-    .WithEnvironment("GATEWAY_BURST", (2 * requestsPerSecond).ToString())
+    .WithGatewaySettings()
     .WithHttpEndpoint(port: 8080, targetPort: 8080)
     .WithHttpEndpoint(port: 8084, targetPort: 8084, name: "uploader")
     .WithHttpHealthCheck("/health")

@@ -24,14 +24,10 @@ internal static class LiveStreamResources
     )
     {
         var api = builder.AddProject<Projects.Live_Api>("live-api").WithServiceEndpoint().WithIconName("Live");
-        var ingest = builder.AddIngest(api);
-
-        var pullUrl = ReferenceExpression.Create($"{ingest.GetEndpoint("rtmp")}/live");
-        // Broadcasters on other machines need another address than the model's own.
-        var ingestUrl =
-            builder.Configuration["Streams:IngestUrl"] is { Length: > 0 } known ? ReferenceExpression.Create($"{known}")
-            : builder.ExecutionContext.IsPublishMode ? ReferenceExpression.Create($"{builder.AddParameter("ingest-url")}")
-            : pullUrl;
+        // azd publishes only HTTP, so inputs can only be pulled there.
+        var (ingestUrl, pullUrl) = builder.IsForAzure()
+            ? (ReferenceExpression.Empty, ReferenceExpression.Empty)
+            : UrlsOf(builder.AddIngest(api));
         LiveStreams live = new(api, ingestUrl, pullUrl, builder.AddSecret("stream-play-secret", minLength: 44));
         api.WithIngest(live);
         configure(api);
@@ -44,6 +40,18 @@ internal static class LiveStreamResources
             .WithEnvironment("Streams__IngestUrl", live.IngestUrl)
             .WithEnvironment("Streams__IngestPullUrl", live.PullUrl)
             .WithEnvironment("Streams__PlaySecret", live.PlaySecret);
+
+    private static (ReferenceExpression Push, ReferenceExpression Pull) UrlsOf(IResourceBuilder<ProjectResource> ingest)
+    {
+        var builder = ingest.ApplicationBuilder;
+        var pullUrl = ReferenceExpression.Create($"{ingest.GetEndpoint("rtmp")}/live");
+        // Broadcasters on other machines need another address than the model's own.
+        var ingestUrl =
+            builder.Configuration["Streams:IngestUrl"] is { Length: > 0 } known ? ReferenceExpression.Create($"{known}")
+            : builder.ExecutionContext.IsPublishMode ? ReferenceExpression.Create($"{builder.AddParameter("ingest-url")}")
+            : pullUrl;
+        return (ingestUrl, pullUrl);
+    }
 
     /// <summary>Adds the RTMP server. It has one replica, because a stream exists only in the process that accepted it.</summary>
     private static IResourceBuilder<ProjectResource> AddIngest(

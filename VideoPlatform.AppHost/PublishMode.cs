@@ -11,7 +11,7 @@ internal static class PublishMode
     private const string StateFolder = "/data";
 
     /// <summary>The ranges from which container engines take their networks (RFC 1918, RFC 4193).</summary>
-    private const string PrivateNetworks = "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7";
+    public const string PrivateNetworks = "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7";
 
     /// <summary>Publishes each project as an image, and lets services read the client's address from the gateway's headers.</summary>
     public static IDistributedApplicationBuilder AddPublishMode(this IDistributedApplicationBuilder builder)
@@ -21,7 +21,16 @@ internal static class PublishMode
             return builder;
         }
 
-        var networks = builder.AddParameter("gateway-networks", PrivateNetworks, publishValueAsDefault: true);
+        if (builder.IsForAzure())
+        {
+            builder.AdaptToAzure();
+        }
+
+        var networks = builder.AddParameter(
+            "gateway-networks",
+            builder.IsForAzure() ? AzureTarget.Networks : PrivateNetworks,
+            publishValueAsDefault: true
+        );
         foreach (var project in builder.Resources.OfType<ProjectResource>().ToList())
         {
             var service = builder.CreateResourceBuilder(project);

@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.Diagnostics.HealthChecks;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Http.Resilience;
@@ -45,29 +44,7 @@ public static class ServiceDefaults
         builder.Services.AddOptions<CorsSettings>().BindConfiguration(CorsSettings.Section);
         builder.Services.AddExceptionHandler<UnexpectedExceptions>();
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = _shutdownWithin);
-        builder.Services.Configure<ForwardedHeadersOptions>(forwarded =>
-        {
-            // Only the gateway calls the services, and it overwrites these headers if a client sends them.
-            forwarded.ForwardedHeaders = ForwardedHeaders.XForwardedFor | ForwardedHeaders.XForwardedProto;
-            forwarded.ForwardLimit = 1;
-            // Trusted besides loopback. Otherwise all requests through a remote gateway seem to come from one client address.
-            foreach (
-                var network in (builder.Configuration["Gateway:Networks"] ?? "").Split(
-                    ',',
-                    StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries
-                )
-            )
-            {
-                forwarded.KnownIPNetworks.Add(
-                    System.Net.IPNetwork.TryParse(network, out var known)
-                        ? known
-                        : throw new InvalidOperationException(
-                            $"Gateway:Networks contains '{network}', which is not a network. "
-                                + "Set a comma-separated list of networks like 10.0.0.0/8."
-                        )
-                );
-            }
-        });
+        builder.Services.AddGatewayHeaders();
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
             kestrel.AddServerHeader = false;

@@ -71,8 +71,8 @@ services:
       STORAGE_METADATA: "server storage-metadata:8080 max_fails=0; "
       WEB: "server web:8080 max_fails=0; "
       GATEWAY_CACHE: "segments"
-      GATEWAY_RATE: "50"
-      GATEWAY_BURST: "100"
+      GATEWAY_RATE: "200"
+      GATEWAY_BURST: "2000"
       HTTP_PORT: "8080"
       UPLOADER_PORT: "8084"
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Text.Json;
+using VideoPlatform.ServiceDefaults;
 
 namespace VideoPlatform.Web.Api;
 
@@ -105,10 +106,8 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
                 request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
             }
 
-            request.Headers.Host = context.Request.Host.Value; // the API writes absolute addresses
+            request.ForwardClient(context);
             request.Headers.Referrer = new($"{context.Request.Scheme}://{context.Request.Host}/"); // the page that plays
-            request.Headers.Add("X-Forwarded-Proto", context.Request.Scheme);
-            request.Headers.Add("X-Forwarded-For", $"{context.Connection.RemoteIpAddress}");
             request.Headers.UserAgent.TryParseAdd(context.Request.Headers.UserAgent.ToString()); // names the login in the account's list
         }
 

@@ -10,11 +10,11 @@ public sealed class GatewayLimitTests
     [Fact]
     public async Task One_address_has_its_share_of_requests_and_another_its_own()
     {
-        await using var run = await StartWithoutServicesAsync("--Gateway:RequestsPerSecond=1");
+        await using var run = await StartWithoutServicesAsync("--Gateway:RequestsPerSecond=1", "--Gateway:TrustedProxies=127.0.0.3");
         var address = run.Application.GetEndpoint("gateway", "http");
         using var one = Client(address, "127.0.0.2");
         await AnswersAsync(one);
-        Assert.Equal("503 503 503", await StatusesAsync(one, "/api/v1/videos", 3)); // one request a second, and a burst of two
+        Assert.Equal(string.Join(' ', Enumerable.Repeat(503, 11)), await StatusesAsync(one, "/api/v1/videos", 11)); // with the burst
         using var refused = await Poll.UntilAsync(
             () => one.GetAsync("/api/v1/videos", Ct),
             answer => answer.StatusCode == HttpStatusCode.TooManyRequests,
@@ -24,6 +24,9 @@ public sealed class GatewayLimitTests
         Assert.Equal("503 503 503 503 503", await StatusesAsync(one, "/stream/a/manifest", 5)); // many viewers can share an address
         using var other = Client(address, "127.0.0.3");
         Assert.Equal(503, await StatusAsync(other, "/api/v1/videos"));
+        Assert.Equal("503 503 503 503 503", await StatusesAsync(one, "/assets/app.js", 5));
+        Assert.Contains(429, await AsManyClientsAsync(one)); // its header is forged
+        Assert.DoesNotContain(429, await AsManyClientsAsync(other)); // a trusted proxy
         Assert.Equal(TimeSpan.FromSeconds(1), refused.Headers.RetryAfter?.Delta);
         Assert.Equal("urn:videoplatform:problem:too-many-requests", (await refused.JsonAsync()).GetProperty("type").GetString());
 
@@ -72,6 +75,19 @@ public sealed class GatewayLimitTests
         return run;
     }
 
+    private static Task<int[]> AsManyClientsAsync(HttpClient client) =>
+        Task.WhenAll(
+            Enumerable
+                .Range(1, 40)
+                .Select(async i =>
+                {
+                    using HttpRequestMessage request = new(HttpMethod.Get, "/api/v1/videos");
+                    request.Headers.Add("X-Forwarded-For", $"192.0.2.{i}");
+                    using var response = await client.SendAsync(request, Ct);
+                    return (int)response.StatusCode;
+                })
+        );
+
     private static Task AnswersAsync(HttpClient client) =>
         Poll.UntilAsync(() => StatusAsync(client, "/stream/a/manifest"), status => status == 503, TimeSpan.FromSeconds(30), "the gateway");
 
@@ -99,10 +115,12 @@ public sealed class GatewayLimitTests
         return string.Join(" ", statuses);
     }
 
-    private static HttpClient Client(Uri address, string from) =>
+    internal static HttpClient Client(Uri address, string from) =>
         new(
             new SocketsHttpHandler
             {
+                AllowAutoRedirect = false,
+                UseCookies = false,
                 ConnectCallback = async (context, ct) =>
                 {
                     Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
