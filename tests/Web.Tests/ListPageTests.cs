@@ -112,6 +112,8 @@ public sealed class ListPageTests(Site site) : IClassFixture<Site>
             site.Answer("/nodes/all", 503, "{}");
             var (status, html, _) = await site.OpenAsync("/system");
             Assert.True(status == HttpStatusCode.OK, html);
+            Assert.Contains("<strong>127.0.0.1</strong>", html, StringComparison.Ordinal);
+            Assert.Contains($"<strong>http://{site.Http.BaseAddress!.Authority}</strong>", html, StringComparison.Ordinal);
             Assert.All(
                 (string[])["1 of 2 workers are healthy.", "data-value=\"12\"", "No heartbeat", "data-state=\"down\"", "does not answer"],
                 text => Assert.Contains(text, html, StringComparison.Ordinal)
