@@ -50,6 +50,9 @@ public sealed class IngestOptions : IValidatableObject
     [Range(0.1, 3600, ErrorMessage = "Ingest:PingTimeoutSeconds must be between 0.1 and 3600.")]
     public double PingTimeoutSeconds { get; set; } = 10;
 
+    [Range(0.1, 3600, ErrorMessage = "Ingest:CheckSeconds must be between 0.1 and 3600.")]
+    public double CheckSeconds { get; set; } = 15;
+
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
         if (Address.Length > 0 && !IPAddress.TryParse(Address, out _))

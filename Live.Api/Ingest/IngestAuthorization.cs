@@ -63,6 +63,10 @@ internal sealed partial class IngestAuthorization(
         return true;
     }
 
+    public async Task<bool> HasFailedAsync(HttpRequest request, CancellationToken ct) =>
+        await IngestCall.ReadAsync(request, "publish_check", keys.Matches, ct) is { } call
+        && await database.Source.ScalarAsync<bool>("select status = 'FAILED' from streams where id = $1", [call.StreamId], ct);
+
     public async Task WorkerHasLeftAsync(HttpRequest request, CancellationToken ct)
     {
         if (await IngestCall.ReadAsync(request, "play_done", playKeys.Matches, ct) is { } call)

@@ -20,6 +20,10 @@ public static class IngestRoutes
         ingest.MapPost("/publish", static async (HttpRequest request, IngestAuthorization gate, CancellationToken ct) =>
             Answer(await gate.MayPublishAsync(request, ct))
         );
+        // Here only 410 refuses, so that an outage ends no broadcast.
+        ingest.MapPost("/publish-check", static async (HttpRequest request, IngestAuthorization gate, CancellationToken ct) =>
+            TypedResults.StatusCode(await gate.HasFailedAsync(request, ct) ? Status410Gone : Status204NoContent)
+        );
         ingest.MapPost("/play", static async (HttpRequest request, IngestAuthorization gate, CancellationToken ct) =>
             Answer(await gate.MayPlayAsync(request, ct))
         );

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Live.Ingest.Sessions;
 
-/// <summary>Calls Live.Api's /ingest routes when a client starts and ends. Nothing is asked in between, so Live.Api can restart.</summary>
+/// <summary>Calls Live.Api's /ingest routes about a client. An admitted client needs no response, so Live.Api can restart.</summary>
 internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, ILogger<LiveApiCallbacks> logger) : IDisposable
 {
     // Each call has its own connection, because a replaced Live.Api has another IP address.
@@ -21,14 +21,18 @@ internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, 
     };
 
     /// <returns>Whether Live.Api responded with 2xx in time.</returns>
-    public Task<bool> AllowsAsync(StreamClaim claim, CancellationToken ct) => PostAsync(claim.Publishes ? "publish" : "play", claim, ct);
+    public async Task<bool> AllowsAsync(StreamClaim claim, CancellationToken ct) =>
+        await PostAsync(claim.Publishes ? "publish" : "play", claim, ct) is >= HttpStatusCode.OK and < HttpStatusCode.MultipleChoices;
+
+    public async Task<bool> HasFailedAsync(StreamClaim claim, CancellationToken ct) =>
+        await PostAsync("publish-check", claim, ct) == HttpStatusCode.Gone;
 
     public Task ReportDoneAsync(StreamClaim claim) =>
         PostAsync(claim.Publishes ? "publish-done" : "play-done", claim, CancellationToken.None);
 
     public void Dispose() => _http.Dispose();
 
-    private async Task<bool> PostAsync(string route, StreamClaim claim, CancellationToken ct)
+    private async Task<HttpStatusCode?> PostAsync(string route, StreamClaim claim, CancellationToken ct)
     {
         using FormUrlEncodedContent form = new([
             new("app", StreamClaim.Application),
@@ -44,13 +48,13 @@ internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, 
         try
         {
             using var response = await _http.PostAsync(route, form, ct);
-            return response.IsSuccessStatusCode;
+            return response.StatusCode;
         }
         catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)
         {
             ct.ThrowIfCancellationRequested();
             Log.Unavailable(logger, route, exception.Message);
-            return false;
+            return null;
         }
     }
 

@@ -60,6 +60,7 @@ internal sealed partial class RtmpConnectionHandler(
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(deadline.Expired, lifetime.ApplicationStopping);
         RtmpSession session = new(connection, writer, deadline, relay, api, options.Value);
         var writing = writer.RunAsync(connection.Transport.Output, connection.ConnectionClosed);
+        var checking = CheckAsync();
         try
         {
             KeepAlive(connection.Features.Get<IConnectionSocketFeature>()!.Socket);
@@ -87,7 +88,19 @@ internal sealed partial class RtmpConnectionHandler(
                 Log.Disconnected(logger, level, connection.RemoteEndPoint?.ToString(), session.StreamName, fault);
             }
 
-            await Task.WhenAll(session.LeaveAsync(), CloseAsync(connection, writer, writing));
+            await Task.WhenAll(session.LeaveAsync(), CloseAsync(connection, writer, writing), ending.CancelAsync());
+            await checking.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        async Task CheckAsync()
+        {
+            do
+            {
+                await Task.Delay(TimeSpan.FromSeconds(options.Value.CheckSeconds), time, ending.Token);
+            } while (!await session.HasLostStreamAsync(ending.Token));
+
+            fault = "The stream has failed or was ended by an admin.";
+            connection.Abort();
         }
     }
 

@@ -50,6 +50,10 @@ internal sealed class RtmpSession(
         }
     }
 
+    /// <summary>Whether the client publishes to a stream that has failed, as after a takedown or its owner's suspension.</summary>
+    public async Task<bool> HasLostStreamAsync(CancellationToken ct) =>
+        _admitted is { Publishes: true } claim && await api.HasFailedAsync(claim, ct);
+
     /// <summary>Releases the client's stream immediately, then notifies Live.Api.</summary>
     public async Task LeaveAsync()
     {

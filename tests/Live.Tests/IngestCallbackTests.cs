@@ -51,6 +51,33 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
     }
 
     [Fact]
+    public async Task A_broadcaster_is_disconnected_when_its_stream_fails()
+    {
+        var id = await AwaitedAsync();
+        await using var ingest = await IngestHost.StartAsync($"LiveApi={live.Host.Http.BaseAddress!.Authority}", "CheckSeconds=0.1");
+        using var worker = await ingest.PlayAsync($"{id}?key={PlayKey(id)}");
+        using var broadcaster = await ingest.PublishAsync($"{id}?key={Keys.KeyOf(id)}");
+        Assert.Equal(204, await AskAsync("publish_check", id, Keys.KeyOf(id)));
+
+        Assert.Equal(200, (await live.Host.PutAsync(Requests.Status(id, "FAILED"))).Status);
+
+        await broadcaster.ClosedAsync();
+        await ingest.LoggedAsync("The stream has failed");
+        Assert.Equal(403, await AskAsync("publish", id, Keys.KeyOf(id)));
+    }
+
+    [Fact]
+    public async Task A_broadcaster_stays_connected_while_its_checks_get_errors()
+    {
+        await using var ingest = await IngestHost.StartAsync("CheckSeconds=0.1");
+        using var broadcaster = await ingest.PublishAsync();
+        ingest.BeforeResponse = context => Task.FromResult(context.Response.StatusCode = 503);
+        ingest.Callbacks.Clear();
+        await Poll.UntilAsync(() => ingest.Callbacks.Count > 2, IngestHost.Within, "three checks");
+        await broadcaster.PingAsync();
+    }
+
+    [Fact]
     public async Task Without_a_worker_a_broadcaster_is_let_in_all_the_same()
     {
         var id = await AwaitedAsync();
