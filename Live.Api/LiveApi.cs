@@ -34,7 +34,7 @@ public static class LiveApi
 
         var app = builder.Build();
         app.UseServiceDefaults();
-        app.UseAuthentication().UseRateLimits("/streams").UseAuthorization();
+        app.UseAuthentication().UseRateLimits("/streams").UseAuthorization().UseViewerAccess();
 
         // 4. Routes.
         app.MapStreams();

@@ -54,7 +54,7 @@ public static class UploadApi
         );
         app.UseServiceDefaults();
         app.UseWebSockets(StatusSocket.Options);
-        app.UseAuthentication().UseUploadTokens().UseRateLimits([.. RateLimited]).UseAuthorization().UseRequestFields();
+        app.UseAuthentication().UseUploadTokens().UseRateLimits([.. RateLimited]).UseAuthorization().UseViewerAccess().UseRequestFields();
 
         // 5. The routes of each feature.
         app.MapFormUploads();

@@ -26,6 +26,7 @@ public static class WebClient
         builder.AddServiceDefaults(exception => exception is HttpRequestException);
         builder.Services.AddValidatedOptions<WebOptions>(WebOptions.Section);
         builder.Services.AddPlatformApi().AddSessions();
+        builder.AddSingleSignOn();
         builder.Services.AddLocalization(options => options.ResourcesPath = "Texts");
         builder.Services.AddRazorComponents();
         // Also with TLS: each page has other form and playback tokens, so that its length tells nothing about them (BREACH).

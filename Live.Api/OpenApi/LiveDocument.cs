@@ -32,6 +32,7 @@ internal sealed class LiveDocument() : ApiDocument("VideoPlatform: live streams"
     {
         if (operation.Request is not null)
         {
+            operation.Fails(403, "The account is a viewer.", Problems.Forbidden.Title);
             operation.Fails(
                 413,
                 "The body is too large.",

@@ -70,7 +70,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
             .. operation.Problems,
             .. If(operation.Problems.Contains(Problems.InsufficientStorage), Problems.StorageQuotaExceeded),
             .. If(operation.Security.Count > 0 && !metadata.Contains(StatusAccess.Who), Problems.Unauthorized),
-            .. If(metadata.Contains(AccountAuthentication.AdminOnly), Problems.Forbidden),
+            .. If(metadata.Contains(AccountAuthentication.AdminOnly) || route.RefusesViewers(), Problems.Forbidden),
             .. If(operation.Request is not null, Problems.MalformedBody),
             .. If(takesJson, Problems.UnsupportedMediaType, Problems.TooLarge),
             .. If(operation.IsRateLimited, Problems.TooManyRequests),

@@ -1,11 +1,11 @@
-using System.Text.Json.Nodes;
+using System.Net;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
 using VideoPlatform.Web.Sessions;
 
 namespace VideoPlatform.Web.Actions;
 
-/// <summary>What the account's page does, and the admins' list of accounts.</summary>
+/// <summary>What the account's page does.</summary>
 internal static class AccountActions
 {
     public static void MapAccountActions(this RouteGroupBuilder own)
@@ -32,9 +32,11 @@ internal static class AccountActions
         own.MapPost("/account/email", async (HttpContext context, PlatformApi api, [FromForm] string email, [FromForm] string password) =>
         {
             using var changed = await api.SendAsync(HttpMethod.Put, "/api/v1/auth/email", new { email, password });
-            return context.Done("The address has changed.", "/account");
+            return changed.StatusCode == HttpStatusCode.Accepted
+                ? context.Done("Open the link that we are sending to the new address.")
+                : context.Done("The address has changed.", "/account");
         });
-        own.MapPost("/account/close", async (HttpContext context, PlatformApi api, [FromForm] string password) =>
+        own.MapPost("/account/close", async (HttpContext context, PlatformApi api, [FromForm] string? password) =>
         {
             using var closed = await api.SendAsync(HttpMethod.Post, "/api/v1/auth/close", new { password });
             SessionCookie.Delete(context);
@@ -45,20 +47,6 @@ internal static class AccountActions
             using var ended = await api.SendAsync(HttpMethod.Delete, $"/api/v1/auth/logins/{id}", null);
             return context.Done("The session was signed out.");
         });
-        own.MapPost(
-            "/users/{id:guid}",
-            async (HttpContext context, PlatformApi api, Guid id, [FromForm] string? dailyQuota, [FromForm] string role) =>
-            {
-                // The API explains what is no number.
-                JsonNode? quota =
-                    string.IsNullOrWhiteSpace(dailyQuota) ? null
-                    : int.TryParse(dailyQuota, out var videos) ? videos
-                    : dailyQuota;
-                JsonObject change = new() { ["role"] = role, ["daily_quota"] = quota };
-                using var changed = await api.SendAsync(HttpMethod.Patch, $"/api/v1/users/{id}", change);
-                return context.Done("Saved.");
-            }
-        );
         MapKeys(own);
     }
 

@@ -19,6 +19,10 @@ internal static class ActionResults
     public static IResult Done(this HttpContext context, string message, string? to = null) =>
         Answer(context, context.Say(message), to, false, StatusCodes.Status200OK);
 
+    /// <summary>Shows a failure on another page.</summary>
+    public static IResult Refuse(this HttpContext context, string message, string to) =>
+        Answer(context, message, to, true, StatusCodes.Status403Forbidden);
+
     /// <summary>Ends a form that makes something to keep: a key or a link.</summary>
     public static IResult Give(this HttpContext context, string secret) => Answer(context, secret, null, false, StatusCodes.Status200OK);
 

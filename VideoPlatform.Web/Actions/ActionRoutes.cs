@@ -1,4 +1,3 @@
-using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Antiforgery;
@@ -15,7 +14,7 @@ internal static class ActionRoutes
     public static void MapActions(this WebApplication app)
     {
         var web = app.MapGroup("/web").AddEndpointFilter(CheckTokenAsync).AddEndpointFilter(ActionResults.ShowRefusalsAsync);
-        MapSessions(web);
+        web.MapSessionActions();
         var own = web.MapGroup("").RequireAuthorization();
         MapVideos(own);
         own.MapVideoBatch();
@@ -23,47 +22,9 @@ internal static class ActionRoutes
         own.MapModerationActions();
         MapStreams(own);
         own.MapAccountActions();
+        own.MapUserActions();
         own.MapGet("/events", EventsAsync);
         app.MapGet("/oembed", OEmbed.AnswerAsync);
-    }
-
-    private static void MapSessions(RouteGroupBuilder web)
-    {
-        web.MapPost(
-            "/sign-in",
-            async (HttpContext context, PlatformApi api, [FromForm] string email, [FromForm] string password, [FromForm] string? next) =>
-            {
-                var login = await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/login", new { email, password });
-                SessionCookie.Write(context, login.Token);
-                return context.Done("Signed in.", ActionResults.LocalOr(next, "/library"));
-            }
-        );
-        web.MapPost(
-            "/sign-up",
-            async (HttpContext context, PlatformApi api, [FromForm] string email, [FromForm] string password, [FromForm] string? next) =>
-            {
-                using var registered = await api.SendAsync(HttpMethod.Post, "/api/v1/auth/register", new { email, password });
-                var login = await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/login", new { email, password });
-                SessionCookie.Write(context, login.Token);
-                return context.Done("Welcome.", ActionResults.LocalOr(next, "/upload"));
-            }
-        );
-        web.MapPost("/sign-out", async (HttpContext context, PlatformApi api, [FromForm] string? all) =>
-        {
-            try
-            {
-                using var ended = await (
-                    all is null
-                        ? api.SendAsync(HttpMethod.Post, "/api/v1/auth/logout", null)
-                        : api.SendAsync(HttpMethod.Delete, "/api/v1/auth/logins", null)
-                );
-            }
-            catch (ApiException refusal) when (refusal.Status == HttpStatusCode.Unauthorized) // the login has ended already
-            { }
-
-            SessionCookie.Delete(context);
-            return context.Done("Signed out.", "/");
-        });
     }
 
     private static void MapVideos(RouteGroupBuilder own)

@@ -11,13 +11,26 @@ public sealed record Account(
     DateTimeOffset CreatedAt,
     int Quota,
     int UsedQuota,
-    DateTimeOffset? QuotaResetsAt
+    DateTimeOffset? QuotaResetsAt,
+    bool Disabled = false,
+    bool HasPassword = true,
+    bool HasSso = false
 )
 {
+    public bool IsViewer => Role == "viewer";
+
     public bool IsAdmin => string.Equals(Role, "admin", StringComparison.OrdinalIgnoreCase);
 }
 
 public sealed record AccountList(IReadOnlyList<Account> Users, string? Next);
+
+public sealed record InvitationInfo(Guid Id, string Email, string Role, DateTimeOffset ExpiresAt, string Mail, string? MailError);
+
+public sealed record InvitationList(IReadOnlyList<InvitationInfo> Invitations, string? Next);
+
+public sealed record CreatedLink(string Url);
+
+public sealed record CheckedLink(string Email);
 
 public sealed record LoginAnswer(string Token);
 

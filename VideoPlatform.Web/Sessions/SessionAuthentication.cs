@@ -37,7 +37,7 @@ internal sealed class SessionAuthentication(
                 [
                     new(ClaimTypes.NameIdentifier, $"{account.Id}"),
                     new(ClaimTypes.Name, account.Email),
-                    new(ClaimTypes.Role, account.IsAdmin ? "admin" : "user"),
+                    new(ClaimTypes.Role, account.Role.ToLowerInvariant()),
                 ],
                 SchemeName
             );

@@ -163,4 +163,5 @@ addEventListener('refreshed', () => {
   countChosen();
 });
 if (document.querySelector('[data-chart]')) import('./chart.js');
+if (document.querySelector('[data-link]')) import('./link.ts');
 document.querySelectorAll('.toast:not(.bad)').forEach(element => setTimeout(() => element.remove(), 6000));

@@ -1,10 +1,11 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 
 namespace VideoPlatform.Accounts;
 
-/// <summary>Section <c>Access</c>: what is allowed without an account.</summary>
+/// <summary>Section <c>Access</c>: what is allowed without an account, as long as anyone can register.</summary>
 public sealed class AccessOptions
 {
     public const string Section = "Access";
@@ -38,11 +39,12 @@ public static class AccessServices
         services
             .AddOptions<AccessOptions>()
             .BindConfiguration(AccessOptions.Section)
-            .PostConfigure<IHostEnvironment>(
-                (options, environment) =>
+            .PostConfigure<IHostEnvironment, IOptions<AccountOptions>>(
+                (options, environment, accounts) =>
                 {
-                    options.OpenUpload ??= environment.IsDevelopment();
-                    options.OpenStreams ??= environment.IsDevelopment();
+                    // Otherwise strangers, viewers and suspended users could publish by sending no credential.
+                    options.OpenUpload = accounts.Value.IsOpenToAll && (options.OpenUpload ?? environment.IsDevelopment());
+                    options.OpenStreams = accounts.Value.IsOpenToAll && (options.OpenStreams ?? environment.IsDevelopment());
                 }
             );
         return services;

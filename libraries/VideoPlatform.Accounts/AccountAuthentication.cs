@@ -13,7 +13,7 @@ namespace VideoPlatform.Accounts;
 
 /// <summary>
 /// Authenticates requests by <c>Authorization: Bearer</c> with a login's token, or by <c>X-API-Key</c>. The account is read for every
-/// request, so that closed accounts, ended logins and revoked keys are refused by all replicas immediately.
+/// request, so that closed and suspended accounts, ended logins and revoked keys are refused by all replicas immediately.
 /// </summary>
 public sealed class AccountAuthentication(
     IOptionsMonitor<AuthenticationSchemeOptions> options,
@@ -47,7 +47,7 @@ public sealed class AccountAuthentication(
             login is { } id ? await logins.FindUserAsync(id, Context.RequestAborted)
             : authorization.Length == 0 ? await OfApiKeyAsync(apiKey)
             : null;
-        if (user is null)
+        if (user is not { IsSuspended: false })
         {
             return AuthenticateResult.Fail("The credential is not valid.");
         }

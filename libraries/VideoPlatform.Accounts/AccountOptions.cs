@@ -2,6 +2,17 @@ using System.ComponentModel.DataAnnotations;
 
 namespace VideoPlatform.Accounts;
 
+public enum RegistrationMode
+{
+    Open,
+
+    /// <summary>Only with an admin's invitation.</summary>
+    Invite,
+
+    /// <summary>Not even with an invitation.</summary>
+    Closed,
+}
+
 public sealed class AccountOptions : IValidatableObject
 {
     public const string Section = "Accounts";
@@ -33,6 +44,27 @@ public sealed class AccountOptions : IValidatableObject
 
     /// <summary>At least 8 characters. Required with <see cref="AdminEmail"/>.</summary>
     public string AdminPassword { get; set; } = "";
+
+    [EnumDataType(typeof(RegistrationMode), ErrorMessage = "Accounts:Registration must be open, invite or closed.")]
+    public RegistrationMode Registration { get; set; }
+
+    /// <summary>The domains of new addresses, separated by commas. Empty: all, without verification.</summary>
+    [RegularExpression(@" *[\w.-]+ *(, *[\w.-]+ *)*", ErrorMessage = "Accounts:EmailDomains must be like example.com,example.org.")]
+    public string EmailDomains { get; set; } = "";
+
+    /// <summary>False leaves only single sign-on.</summary>
+    public bool PasswordLogin { get; set; } = true;
+
+    /// <summary>The start of links. Never taken from a request, whose sender chooses its Host header.</summary>
+    [RegularExpression(@"https?://[^\s/?#@]+/?", ErrorMessage = "Accounts:PublicUrl must be like https://video.example.com.")]
+    public string PublicUrl { get; set; } = "";
+
+    public bool HasDomains => EmailDomains.Length > 0;
+
+    public IEnumerable<string> Domains => EmailDomains.Split(',', StringSplitOptions.RemoveEmptyEntries).Select(domain => domain.Trim());
+
+    /// <summary>Whether any stranger can create an account.</summary>
+    public bool IsOpenToAll => Registration == RegistrationMode.Open && PasswordLogin && !HasDomains;
 
     /// <summary>Derives a key for one purpose from each accepted secret. The first one is for new credentials.</summary>
     public byte[][] KeysFor(string purpose) => [.. _secrets.Select(secret => Credentials.Derive(secret, purpose))];

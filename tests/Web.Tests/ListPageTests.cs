@@ -107,7 +107,6 @@ public sealed class ListPageTests(Site site) : IClassFixture<Site>
                  "alerts":[{"severity":"critical","code":"unhealthy-workers","message":"1 of 2 workers are healthy."}]}
                 """
             );
-            site.Answer("/api/v1/users", 200, $$"""{"users":[{{Admin}}]}""");
             site.Answer("/health", 503, """{"status":"down","services":[{"name":"storage","state":"down"}]}""");
             site.Answer("/nodes/all", 503, "{}");
             var (status, html, _) = await site.OpenAsync("/system");

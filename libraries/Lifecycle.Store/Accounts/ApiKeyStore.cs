@@ -21,14 +21,19 @@ public sealed class ApiKeyStore(LifecycleDatabase database)
         var key = await transaction.Connection.FirstAsync(
             $"""
             insert into api_keys (id, user_id, name, hash, shown) select $1, u.id, $3, $4, $5 from users u
-            where u.id = $2 and (select count(*) from api_keys k where k.user_id = u.id) < $6
+            where u.id = $2 and u.disabled_at is null and (select count(*) from api_keys k where k.user_id = u.id) < $6
             returning {Columns}
             """,
             [Guid.CreateVersion7(), userId, name, hash, shown, (long)MaxPerUser],
             Map,
             ct
         );
-        await transaction.CommitAsync(ct);
+        if (key is not null)
+        {
+            await transaction.AuditAsync("api_key.create", key.Id, [("name", name)], ct);
+            await transaction.CommitAsync(ct);
+        }
+
         return key;
     }
 
@@ -36,8 +41,22 @@ public sealed class ApiKeyStore(LifecycleDatabase database)
         await database.Source.ListAsync($"select {Columns} from api_keys where user_id = $1 order by id", [userId], Map, ct);
 
     /// <returns>False if the account has no such key.</returns>
-    public async Task<bool> RevokeAsync(Guid userId, Guid keyId, CancellationToken ct) =>
-        await database.Source.ExecuteAsync("delete from api_keys where id = $1 and user_id = $2", [keyId, userId], ct) == 1;
+    public async Task<bool> RevokeAsync(Guid userId, Guid keyId, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        var name = await transaction.Connection.ScalarAsync<string>(
+            "delete from api_keys where id = $1 and user_id = $2 returning name",
+            [keyId, userId],
+            ct
+        );
+        if (name is not null)
+        {
+            await transaction.AuditAsync("api_key.revoke", keyId, [("name", name)], ct);
+            await transaction.CommitAsync(ct);
+        }
+
+        return name is not null;
+    }
 
     /// <summary>Finds the account of a key, and records the use of the key at most once a minute.</summary>
     public Task<User?> FindUserAsync(byte[] hash, CancellationToken ct) =>

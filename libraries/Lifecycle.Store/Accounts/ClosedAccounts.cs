@@ -4,7 +4,7 @@ namespace Lifecycle.Store.Accounts;
 
 /// <summary>
 /// Removes everything that closed accounts own, and finally their rows. Each pass does a limited amount and can be interrupted anywhere.
-/// Live broadcasts end before their streams are removed.
+/// <see cref="BarredStreams"/> ends their broadcasts first.
 /// </summary>
 public sealed class ClosedAccounts(LifecycleDatabase database, VideoStore videos)
 {

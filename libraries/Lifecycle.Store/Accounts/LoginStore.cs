@@ -16,7 +16,9 @@ public sealed class LoginStore(LifecycleDatabase database)
     public async Task<Guid> BeginAsync(Guid userId, string client, TimeSpan life, CancellationToken ct)
     {
         var id = Guid.CreateVersion7();
-        await database.Source.ExecuteAsync(
+        await using var transaction = await database.BeginAsync(ct);
+        await transaction.LockAccountAsync(userId, ct); // waits for a reset or a suspension that is ending the logins
+        await transaction.Connection.ExecuteAsync(
             """
             with ended as (
                 delete from logins where user_id = $2 and (expires_at < now()
@@ -26,8 +28,13 @@ public sealed class LoginStore(LifecycleDatabase database)
             [id, userId, client[..Math.Min(client.Length, MaxClient)], life, (long)MaxPerUser - 1],
             ct
         );
+        await transaction.ActingAs(userId).AuditAsync("login.create", id, ct);
+        await transaction.CommitAsync(ct);
         return id;
     }
+
+    public Task<bool> IsYoungerAsync(Guid id, TimeSpan age, CancellationToken ct) =>
+        database.Source.ScalarAsync<bool>("select created_at > now() - $2 from logins where id = $1", [id, age], ct);
 
     /// <returns>Null if the login has ended or the account is closed.</returns>
     public Task<User?> FindUserAsync(Guid id, CancellationToken ct) =>
@@ -49,6 +56,20 @@ public sealed class LoginStore(LifecycleDatabase database)
 
     /// <param name="id">Null for all logins of the account.</param>
     /// <returns>The number of ended logins.</returns>
-    public Task<int> EndAsync(Guid userId, Guid? id, CancellationToken ct) =>
-        database.Source.ExecuteAsync("delete from logins where user_id = $1 and id = coalesce($2::uuid, id)", [userId, id], ct);
+    public async Task<int> EndAsync(Guid userId, Guid? id, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        var ended = await transaction.Connection.ExecuteAsync(
+            "delete from logins where user_id = $1 and id = coalesce($2::uuid, id)",
+            [userId, id],
+            ct
+        );
+        if (ended > 0)
+        {
+            await transaction.AuditAsync(id is null ? "user.end_logins" : "login.end", id ?? userId, ct);
+            await transaction.CommitAsync(ct);
+        }
+
+        return ended;
+    }
 }

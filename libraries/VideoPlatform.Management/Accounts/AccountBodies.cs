@@ -21,6 +21,12 @@ public sealed record LoginRow(Guid Id, string Client, bool Current, DateTimeOffs
 
 public sealed record LoginsBody(IReadOnlyList<LoginRow> Logins);
 
+/// <param name="Registration"><c>open</c>, <c>invite</c> or <c>closed</c>.</param>
+/// <param name="EmailDomains">The domains that new addresses must have. Empty: all.</param>
+/// <param name="Mail">Whether the platform sends mail.</param>
+/// <param name="Sso">The name of the identity provider. Absent without single sign-on.</param>
+public sealed record SignInOptionsBody(string Registration, IReadOnlyList<string> EmailDomains, bool PasswordLogin, bool Mail, string? Sso);
+
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
@@ -39,4 +45,14 @@ public sealed record LoginsBody(IReadOnlyList<LoginRow> Logins);
 [JsonSerializable(typeof(UserBody))]
 [JsonSerializable(typeof(UsersBody))]
 [JsonSerializable(typeof(UserChangeRequest))]
+[JsonSerializable(typeof(SignInOptionsBody))]
+[JsonSerializable(typeof(ResetRequest))]
+[JsonSerializable(typeof(ResetLinkBody))]
+[JsonSerializable(typeof(LinkRequest))]
+[JsonSerializable(typeof(LinkPasswordRequest))]
+[JsonSerializable(typeof(LinkBody))]
+[JsonSerializable(typeof(InvitationRequest))]
+[JsonSerializable(typeof(InvitationBody))]
+[JsonSerializable(typeof(InvitationsBody))]
+[JsonSerializable(typeof(SsoRequest))]
 internal sealed partial class AccountJson : JsonSerializerContext;

@@ -1,9 +1,8 @@
-using System.Diagnostics.CodeAnalysis;
-using System.Net.Mail;
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Limiting;
 using Microsoft.AspNetCore.Identity;
 using VideoPlatform.Management.Limiting;
+using VideoPlatform.Management.Mail;
 
 namespace VideoPlatform.Management.Accounts;
 
@@ -12,36 +11,29 @@ internal static class AccountRoutes
 {
     private const string CredentialsExample = """{"email":"user@example.com","password":"secure_password_123"}""";
 
-    /// <summary>RFC 5321 allows a path of 256 characters, including its angle brackets.</summary>
-    private const int MaxEmail = 254;
-
-    private static readonly ProblemResult _noAddress = Problems.InvalidField.ToResult(
-        $"email must be an address like name@example.com, with at most {MaxEmail} characters."
-    );
-
     public static void MapAccounts(this IEndpointRouteBuilder routes)
     {
         routes = routes.Tagged("Accounts", "Accounts, logins and API keys. Admins can manage all accounts.");
-        var auth = routes.MapGroup("/api/v1/auth").RequireAuthorization();
+        var auth = routes.MapGroup("/api/v1/auth").RequireAuthorization().AllowViewers();
+        auth.MapGet("/options", ShowOptions)
+            .AllowAnonymous()
+            .Describe("getSignInOptions", "Get the ways to register and to sign in")
+            .Returns<SignInOptionsBody>(200, "What this platform offers.")
+            .WithExample("""{"registration":"invite","email_domains":[],"password_login":true,"mail":true,"sso":"Company login"}""");
         auth.MapPost("/register", RegisterAsync)
             .AllowAnonymous()
             .Describe("register", "Create an account")
             .Takes<AccountRequest>(CredentialsExample)
             .Returns<RegisteredBody>(201, "The account and its API key.")
             .WithExample($$"""{"id":"{{Example.User}}","email":"user@example.com","api_key":"{{ApiKeyRoutes.DefaultKeyExample}}"}""")
-            .Fails(Problems.EmailTaken);
+            .Returns(202, "Email domains are restricted: a new address gets a link, with which the password is chosen.")
+            .Fails(Problems.EmailTaken, Problems.RegistrationClosed, Problems.MethodDisabled);
         auth.MapPost("/login", LoginAsync)
             .AllowAnonymous()
             .Describe("login", "Log in")
             .Takes<AccountRequest>(CredentialsExample)
-            .Returns<LoginBody>(200, "A token, valid for a day by default.")
-            .WithExample(
-                $$"""
-                {"token":"eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.e30.example","user_id":"{{Example.User}}",
-                 "email":"user@example.com","api_key":"{{ApiKeyRoutes.DefaultKeyExample}}","quota":100,"used_quota":15}
-                """
-            )
-            .Fails(Problems.WrongLogin);
+            .Returns<LoginBody>(200, "A token, valid for a day by default.", LoginIssuer.LoginExample)
+            .Fails(Problems.WrongLogin, Problems.AccountSuspended, Problems.MethodDisabled);
         auth.MapGet("/me", (Caller caller, UserStore users, Quotas quotas, CancellationToken ct) =>
                 UserRoutes.ShowAsync(caller.UserId, users, quotas, ct)
             )
@@ -56,9 +48,11 @@ internal static class AccountRoutes
             .Describe("changeEmail", "Change the email address")
             .Takes<EmailRequest>("""{"email":"new@example.com","password":"secure_password_123"}""")
             .Returns(204, "Changed.")
-            .Fails(Problems.WrongLogin, Problems.EmailTaken);
+            .Returns(202, "Email domains are restricted: the new address gets a link that confirms the change.")
+            .Fails(Problems.WrongLogin, Problems.EmailTaken, Problems.RegistrationClosed, Problems.MethodDisabled);
         auth.MapPost("/close", CloseAsync)
             .Describe("closeAccount", "Delete the account and everything it owns")
+            .Note("An account without a password needs the token of a login that is at most 10 minutes old.")
             .Takes<CloseRequest>("""{"password":"secure_password_123"}""")
             .Returns(204, "The account can no longer sign in. Its videos, uploads and streams are deleted in the background.")
             .Fails(Problems.WrongLogin, Problems.Forbidden);
@@ -81,11 +75,27 @@ internal static class AccountRoutes
             .Describe("endLogin", "End one login")
             .Returns(204, "Its token is no longer valid.");
 
+        auth.MapLinks();
+        auth.MapSso();
+        routes.MapInvitations();
         routes.MapApiKeys();
         routes.MapUsers();
     }
 
-    /// <summary>Treats the configured admin's address as taken, so that no one else can register it first.</summary>
+    private static IResult ShowOptions(IOptions<AccountOptions> accounts, IOptions<MailOptions> mail, IOptions<OidcOptions> oidc) =>
+        PlainJson.Answer(
+            new SignInOptionsBody(
+                accounts.Value.Registration.ToString().ToLowerInvariant(),
+                [.. accounts.Value.Domains],
+                accounts.Value.PasswordLogin,
+                mail.Value.IsEnabled,
+                !oidc.Value.IsEnabled ? null
+                    : oidc.Value.Name is { Length: > 0 } name ? name
+                    : new Uri(oidc.Value.Authority).Host
+            ),
+            AccountJson.Default.SignInOptionsBody
+        );
+
     private static async Task<IResult> RegisterAsync(
         AccountRequest request,
         HttpContext http,
@@ -94,23 +104,30 @@ internal static class AccountRoutes
         Credentials credentials,
         PasswordRules rules,
         RegistrationGuard guard,
+        MailedLinks mailed,
         IOptions<AccountOptions> options,
         CancellationToken ct
     )
     {
-        if (!IsAddress(request.Email))
+        if (options.Value.Registration != RegistrationMode.Open)
         {
-            return _noAddress;
+            return Problems.RegistrationClosed.ToResult();
         }
 
-        if (rules.Refuse(request.Password, request.Email) is { } refusal)
+        if ((options.Value.PasswordLogin ? options.Value.Refuse(request.Email) : LoginIssuer.PasswordsAreOff) is { } refusal)
         {
             return refusal;
         }
 
-        if (request.Email.Equals(options.Value.AdminEmail, StringComparison.OrdinalIgnoreCase))
+        if (options.Value.HasDomains)
         {
-            return Problems.EmailTaken.ToResult();
+            // The mailbox's reader chooses the password. A stranger's would open the account once that reader has followed the link.
+            return await mailed.RequestAsync(http, LinkKind.Registration, request.Email!, null, ct);
+        }
+
+        if (rules.Refuse(request.Password, request.Email!) is { } weak)
+        {
+            return weak;
         }
 
         if (await guard.RefuseAsync(http, ct) is { } limited)
@@ -118,7 +135,7 @@ internal static class AccountRoutes
             return limited;
         }
 
-        return await users.CreateAsync(request.Email, hasher.HashPassword(null!, request.Password!), Role.User, ct) is { } user
+        return await users.CreateAsync(request.Email!, hasher.HashPassword(null!, request.Password!), Role.User, ct) is { } user
             ? PlainJson.Answer(
                 new RegisteredBody(user.Id, user.Email, credentials.DefaultApiKeyOf(user)),
                 AccountJson.Default.RegisteredBody,
@@ -132,16 +149,23 @@ internal static class AccountRoutes
         AccountRequest request,
         HttpContext http,
         UserStore users,
-        Credentials credentials,
         PasswordCheck check,
-        Quotas quotas,
-        LoginStore logins,
+        LoginIssuer issuer,
+        IOptions<AccountOptions> options,
         CancellationToken ct
     )
     {
+        if (!options.Value.PasswordLogin)
+        {
+            return LoginIssuer.PasswordsAreOff;
+        }
+
         if (
             request
-                is not { Email: { Length: > 0 and <= MaxEmail } email, Password: { Length: > 0 and <= PasswordRules.MaxLength } password }
+                is not {
+                    Email: { Length: > 0 and <= AddressRules.MaxLength } email,
+                    Password: { Length: > 0 and <= PasswordRules.MaxLength } password
+                }
             || !email.IsText()
         )
         {
@@ -149,24 +173,7 @@ internal static class AccountRoutes
         }
 
         var user = await users.FindAsync(email, ct);
-        if (await check.RefuseAsync(email, user, password, http.Response, ct) is { } wrong)
-        {
-            return wrong;
-        }
-
-        var use = await quotas.UseAsync(user!.Id, ct);
-        var login = await logins.BeginAsync(user.Id, http.Request.Headers.UserAgent.ToString(), credentials.TokenLife, ct);
-        return PlainJson.Answer(
-            new LoginBody(
-                credentials.TokenFor(user, login),
-                user.Id,
-                user.Email,
-                credentials.DefaultApiKeyOf(user),
-                use?.Limit ?? 0,
-                use?.Used ?? 0
-            ),
-            AccountJson.Default.LoginBody
-        );
+        return await check.RefuseAsync(email, user, password, http.Response, ct) ?? await issuer.BeginAsync(user!, http.Request, ct);
     }
 
     /// <summary>Ends every login, including this one, and invalidates the default key. Other keys stay valid.</summary>
@@ -206,6 +213,7 @@ internal static class AccountRoutes
     private static async Task<IResult> ChangeEmailAsync(
         Caller caller,
         EmailRequest request,
+        MailedLinks mailed,
         HttpResponse response,
         UserStore users,
         PasswordCheck check,
@@ -213,9 +221,9 @@ internal static class AccountRoutes
         CancellationToken ct
     )
     {
-        if (!IsAddress(request.Email))
+        if (!AddressRules.IsAddress(request.Email))
         {
-            return _noAddress;
+            return AddressRules.NoAddress;
         }
 
         if (await users.FindAsync(caller.UserId, ct) is not { } user)
@@ -228,9 +236,9 @@ internal static class AccountRoutes
             return wrong;
         }
 
-        var isAdmins = request.Email.Equals(options.Value.AdminEmail, StringComparison.OrdinalIgnoreCase) && user.Role != Role.Admin;
-        return !isAdmins && await users.ChangeEmailAsync(user.Id, request.Email, ct)
-            ? TypedResults.NoContent()
+        return options.Value.Refuse(request.Email, caller.IsAdmin) is { } refusal ? refusal
+            : options.Value.HasDomains ? await mailed.RequestAsync(response.HttpContext, LinkKind.Email, request.Email, user.Id, ct)
+            : await users.ChangeEmailAsync(user.Id, request.Email, ct) ? TypedResults.NoContent()
             : Problems.EmailTaken.ToResult();
     }
 
@@ -238,6 +246,7 @@ internal static class AccountRoutes
     private static async Task<IResult> CloseAsync(
         Caller caller,
         CloseRequest request,
+        LoginIssuer issuer,
         HttpResponse response,
         UserStore users,
         PasswordCheck check,
@@ -249,7 +258,10 @@ internal static class AccountRoutes
             return Problems.Unauthorized.ToResult();
         }
 
-        return await check.RefuseAsync(user, request.Password, response, ct) is { } wrong ? wrong
+        var refusal = await users.FindPasswordHashAsync(user.Id, ct) is null
+            ? await issuer.RefuseUnlessRecentAsync(caller, ct)
+            : await check.RefuseAsync(user, request.Password, response, ct);
+        return refusal is not null ? refusal
             : await users.CloseAsync(user.Id, ct) ? TypedResults.NoContent()
             : Problems.Forbidden.ToResult("The last admin account cannot be closed. Give another account the admin role first.");
     }
@@ -289,10 +301,4 @@ internal static class AccountRoutes
         Guid.TryParseExact(loginId, "D", out var id) && await logins.EndAsync(caller.UserId, id, ct) == 1
             ? TypedResults.NoContent()
             : Problems.UnknownLogin.ToResult();
-
-    private static bool IsAddress([NotNullWhen(true)] string? email) =>
-        email is { Length: > 0 and <= MaxEmail }
-        && email.IsText()
-        && MailAddress.TryCreate(email, out var parsed)
-        && parsed.Address == email;
 }

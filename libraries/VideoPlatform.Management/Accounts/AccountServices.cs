@@ -1,13 +1,29 @@
 using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Live;
 using Microsoft.AspNetCore.Identity;
 using VideoPlatform.Management.Limiting;
+using VideoPlatform.Management.Mail;
 
 namespace VideoPlatform.Management.Accounts;
 
 internal static class AccountServices
 {
-    public static IServiceCollection AddAccounts(this IServiceCollection services) =>
+    public static IServiceCollection AddAccounts(this IServiceCollection services)
+    {
         services
+            .AddValidatedOptions<OidcOptions>(OidcOptions.Section)
+            .Validate<IOptions<AccountOptions>>(
+                (oidc, accounts) => oidc.IsEnabled || accounts.Value.PasswordLogin,
+                "Accounts:PasswordLogin=false needs Oidc:Authority. Otherwise no one could sign in."
+            );
+        services.AddSingleton<IdentityStore>().AddSingleton<IdTokenVerifier>().AddSingleton<LoginIssuer>();
+        services.AddMail().AddSingleton<LinkStore>().AddSingleton<LinkRedemption>().AddSingleton<MailedLinks>();
+        services.AddPeriodicService<LinkStore>("cleanup of links", TimeSpan.FromMinutes(10), (links, ct) => links.DeleteExpiredAsync(ct));
+        services.AddStreamStore().AddSingleton<BarredStreams>();
+        services.AddPeriodicService<BarredStreams>("end of barred streams", TimeSpan.FromSeconds(5), (streams, ct) =>
+            streams.PassAsync(ct)
+        );
+        return services
             .AddAccountAuthentication()
             .AddSingleton<IPasswordHasher<User>, PasswordHasher<User>>()
             .AddSingleton<PasswordRules>()
@@ -18,13 +34,18 @@ internal static class AccountServices
                 accounts.PassAsync(ct)
             )
             .AddHostedService<AdminAccount>();
+    }
 }
 
-/// <summary>Creates the configured admin, or makes the account with that address the admin. All replicas try; one succeeds.</summary>
+/// <summary>
+/// Creates the configured admin, or makes the account with that address the admin. All replicas try; one succeeds. Warns if everyone or no
+/// one can get in.
+/// </summary>
 internal sealed partial class AdminAccount(
     UserStore users,
     IPasswordHasher<User> hasher,
     IOptions<AccountOptions> options,
+    IHostEnvironment environment,
     TimeProvider time,
     ILogger<AdminAccount> logger
 ) : BackgroundService
@@ -33,18 +54,29 @@ internal sealed partial class AdminAccount(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (options.Value is not { AdminEmail: { Length: > 0 } email, AdminPassword: { Length: > 0 } password })
+        if (!options.Value.IsOpenToAll)
         {
-            return;
+            Log.Restricted(logger);
+        }
+        else if (!environment.IsDevelopment())
+        {
+            Log.Open(logger);
         }
 
         while (!stoppingToken.IsCancellationRequested)
         {
             try
             {
-                if (await users.ClaimAdminAsync(email, hasher.HashPassword(null!, password), stoppingToken) is not null)
+                if (
+                    options.Value is { AdminEmail: { Length: > 0 } email, AdminPassword: { Length: > 0 } password }
+                    && await users.ClaimAdminAsync(email, hasher.HashPassword(null!, password), stoppingToken)
+                )
                 {
                     Log.Made(logger, email);
+                }
+                else if (!options.Value.IsOpenToAll && !await users.HasAdminAsync(stoppingToken))
+                {
+                    Log.NoAdmin(logger);
                 }
 
                 return;
@@ -60,5 +92,14 @@ internal sealed partial class AdminAccount(
     {
         [LoggerMessage(LogLevel.Information, "{Email} is now an admin with the configured password")]
         public static partial void Made(ILogger logger, string email);
+
+        [LoggerMessage(LogLevel.Warning, "Registration is open: anyone can create an account and upload. See Accounts:Registration")]
+        public static partial void Open(ILogger logger);
+
+        [LoggerMessage(LogLevel.Information, "Registration is restricted, so Access:OpenUpload and Access:OpenStreams have no effect")]
+        public static partial void Restricted(ILogger logger);
+
+        [LoggerMessage(LogLevel.Warning, "There is no admin who could invite anyone. Set Accounts:AdminEmail and Accounts:AdminPassword")]
+        public static partial void NoAdmin(ILogger logger);
     }
 }

@@ -39,7 +39,7 @@ internal static class ApiKeyRoutes
 
     public static void MapApiKeys(this IEndpointRouteBuilder routes)
     {
-        var keys = routes.MapGroup("/api/v1/api-keys").RequireAuthorization();
+        var keys = routes.MapGroup("/api/v1/api-keys").RequireAuthorization().AllowViewers();
         keys.MapPost("/", CreateAsync)
             .Describe("createApiKey", "Create an additional API key")
             .Takes<ApiKeyRequest>("""{"name":"render farm"}""")

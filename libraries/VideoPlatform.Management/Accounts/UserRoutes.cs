@@ -9,6 +9,9 @@ namespace VideoPlatform.Management.Accounts;
 /// <param name="Quota">Videos allowed per day; 0 means no quota. Lists omit all fields about the current quota.</param>
 /// <param name="UsedQuota">Videos used today.</param>
 /// <param name="QuotaResetsAt">When the next quota day begins.</param>
+/// <param name="Disabled">Whether the account is suspended.</param>
+/// <param name="HasPassword">Lists omit it.</param>
+/// <param name="HasSso">Whether an identity of the provider signs in to the account. Lists omit it.</param>
 public sealed record UserBody(
     Guid Id,
     string Email,
@@ -18,20 +21,26 @@ public sealed record UserBody(
     DateTimeOffset CreatedAt,
     int? Quota,
     long? UsedQuota,
-    DateTimeOffset? QuotaResetsAt
+    DateTimeOffset? QuotaResetsAt,
+    bool Disabled,
+    bool? HasPassword,
+    bool? HasSso
 )
 {
-    public static UserBody Of(User user, QuotaUse? use = null) =>
+    public static UserBody Of(User user, QuotaUse? use = null, SignInMethods? methods = null) =>
         new(
             user.Id,
             user.Email,
-            UserRoutes.NameOf(user.Role),
+            user.Role.Name(),
             user.Tier,
             user.DailyQuota,
             user.CreatedAt,
             use?.Limit,
             use?.Used,
-            use?.ResetsAt
+            use?.ResetsAt,
+            user.IsSuspended,
+            methods?.HasPassword,
+            methods?.HasIdentity
         );
 }
 
@@ -40,20 +49,28 @@ public sealed record UsersBody(IReadOnlyList<UserBody> Users, string? Next);
 
 /// <summary>Absent fields stay unchanged.</summary>
 /// <param name="DailyQuota">Videos per day, or null for the default quota. Unlike in the other fields, null differs from absent.</param>
+/// <param name="Disabled">True suspends the account, false reinstates it.</param>
 [StrictBody]
 public sealed record UserChangeRequest(
     [property: Field(FieldSyntax.Keyword)] string? Role,
     [property: Field(FieldSyntax.Trimmed)] string? Tier,
-    JsonElement DailyQuota
+    JsonElement DailyQuota,
+    bool? Disabled
 );
+
+public sealed record ResetLinkBody(string Url, DateTimeOffset ExpiresAt);
 
 /// <summary>Routes of <c>/api/v1/users</c>, for admins.</summary>
 internal static class UserRoutes
 {
     internal const string UserExample = $$"""
         {"id":"{{Example.User}}","email":"user@example.com","role":"user","tier":"default","created_at":"2025-01-17T09:50:00Z",
-         "quota":100,"used_quota":15,"quota_resets_at":"2025-01-18T00:00:00Z"}
+         "disabled":false,"has_password":true,"has_sso":false,"quota":100,"used_quota":15,"quota_resets_at":"2025-01-18T00:00:00Z"}
         """;
+
+    internal static readonly ProblemResult NoRole = Problems.InvalidField.ToResult("role must be viewer, user or admin.");
+
+    private static readonly TimeSpan _resetLinkLife = TimeSpan.FromDays(1);
 
     public static void MapUsers(this IEndpointRouteBuilder routes)
     {
@@ -62,11 +79,12 @@ internal static class UserRoutes
             .MapGet("/", ListAsync)
             .Describe("listUsers", "List all accounts")
             .Reads(Parameters.Paging)
+            .Query<string>("q", "A part of the email address.")
             .Returns<UsersBody>(200, "A page of accounts.")
             .WithExample(
                 $$"""
                 {"users":[{"id":"{{Example.User}}","email":"user@example.com","role":"user","tier":"default",
-                  "daily_quota":500,"created_at":"2025-01-17T09:50:00Z"}],{{Example.Next}}}
+                  "disabled":false,"daily_quota":500,"created_at":"2025-01-17T09:50:00Z"}],{{Example.Next}}}
                 """
             );
         users
@@ -75,23 +93,37 @@ internal static class UserRoutes
             .Returns<UserBody>(200, "The account.", UserExample);
         users
             .MapPatch("/{userId}", ChangeAsync)
-            .Describe("changeUser", "Change an account's role, tier or quota")
+            .Describe("changeUser", "Change an account's role, tier or quota, or suspend it")
+            .Note("Suspension ends the account's logins, keys, upload tokens, uploads and streams. Its videos stay.")
             .Note("Absent fields stay unchanged.")
             .Note("`daily_quota` is a number of videos per day: 0 means no quota, null the default quota.")
             .Takes<UserChangeRequest>("""{"role":"user","tier":"default","daily_quota":500}""")
             .Returns<UserBody>(200, "The updated account.", UserExample);
+        users
+            .MapDelete("/{userId}", DeleteAsync)
+            .Describe("deleteUser", "Delete an account and everything it owns")
+            .Returns(204, "The account can no longer sign in. Its videos, uploads and streams are deleted in the background.");
+        users
+            .MapPost("/{userId}/reset-link", CreateResetLinkAsync)
+            .Describe("createResetLink", "Create a link that resets an account's password")
+            .Returns<ResetLinkBody>(201, "The link, valid for a day. Earlier reset links of the account no longer work.")
+            .WithExample($$"""{"url":"https://example.com/web/reset#{{LinkRoutes.TokenExample}}","expires_at":"2025-01-18T09:50:00Z"}""")
+            .Fails(Problems.AccountSuspended, Problems.MethodDisabled);
     }
 
-    internal static string NameOf(Role role) => role == Role.Admin ? "admin" : "user";
-
-    private static async Task<IResult> ListAsync(UserStore users, string? after, int? limit, CancellationToken ct)
+    private static async Task<IResult> ListAsync(UserStore users, string? q, string? after, int? limit, CancellationToken ct)
     {
         if (Page.Read(after, limit, out var page) is { } refusal)
         {
             return refusal;
         }
 
-        var (shown, next) = page.Cut(await users.ListAsync(page.Below, page.Asked, ct), user => user.Id);
+        if (q?.IsText() == false)
+        {
+            return Problems.InvalidField.ToResult("q must not contain control characters.");
+        }
+
+        var (shown, next) = page.Cut(await users.ListAsync(q?.Trim() ?? "", page.Below, page.Asked, ct), user => user.Id);
         return PlainJson.Answer(new UsersBody([.. shown.Select(user => UserBody.Of(user))], next), AccountJson.Default.UsersBody);
     }
 
@@ -105,6 +137,7 @@ internal static class UserRoutes
         UserStore users,
         Quotas quotas,
         RateLimits limits,
+        BarredStreams streams,
         CancellationToken ct
     )
     {
@@ -113,9 +146,10 @@ internal static class UserRoutes
             return Problems.UnknownUser.ToResult();
         }
 
-        if (request.Role is not (null or "user" or "admin"))
+        var role = RoleNames.Parse(request.Role);
+        if (request.Role is not null && role is null)
         {
-            return Problems.InvalidField.ToResult("role must be user or admin.");
+            return NoRole;
         }
 
         var tier = limits.Tiers.FirstOrDefault(known => known.Equals(request.Tier, StringComparison.OrdinalIgnoreCase));
@@ -137,21 +171,60 @@ internal static class UserRoutes
             quota = videos;
         }
 
-        Role? role =
-            request.Role is null ? null
-            : request.Role == "admin" ? Role.Admin
-            : Role.User;
-        UserChange change = new(role, tier, request.DailyQuota.ValueKind != JsonValueKind.Undefined, quota);
-        return await users.ChangeAsync(caller.UserId, id, change, ct) switch
+        UserChange change = new(role, tier, request.DailyQuota.ValueKind != JsonValueKind.Undefined, quota, request.Disabled);
+        var outcome = await users.ChangeAsync(caller.UserId, id, change, ct);
+        await streams.PassAsync(ct);
+        return RefusalOf(outcome) ?? await ShowAsync(id, users, quotas, ct);
+    }
+
+    private static async Task<IResult> DeleteAsync(
+        string userId,
+        Caller caller,
+        UserStore users,
+        BarredStreams streams,
+        CancellationToken ct
+    )
+    {
+        var outcome = Guid.TryParseExact(userId, "D", out var id)
+            ? await users.DeleteAsync(caller.UserId, id, ct)
+            : UserChangeOutcome.Missing;
+        await streams.PassAsync(ct);
+        return RefusalOf(outcome) ?? Results.NoContent();
+    }
+
+    private static async Task<IResult> CreateResetLinkAsync(
+        string userId,
+        Caller caller,
+        UserStore users,
+        LinkStore links,
+        IOptions<AccountOptions> options,
+        CancellationToken ct
+    ) =>
+        !options.Value.PasswordLogin ? LoginIssuer.PasswordsAreOff
+        : !Guid.TryParseExact(userId, "D", out var id) || await users.FindAsync(id, ct) is null ? Problems.UnknownUser.ToResult()
+        : await links.CreateResetAsync(caller.UserId, id, _resetLinkLife, ct) is { } issued
+            ? PlainJson.Answer(
+                new ResetLinkBody(issued.UrlAt(options.Value.PublicUrl), issued.Link.ExpiresAt),
+                AccountJson.Default.ResetLinkBody,
+                statusCode: Status201Created
+            )
+        : Problems.AccountSuspended.ToResult("The account is suspended. Reinstate it first.");
+
+    private static ProblemResult? RefusalOf(UserChangeOutcome outcome) =>
+        outcome switch
         {
-            UserChangeOutcome.Changed => await ShowAsync(id, users, quotas, ct),
-            UserChangeOutcome.NotAllowed => Problems.Forbidden.ToResult("Admins cannot remove their own admin role. Ask another admin."),
+            UserChangeOutcome.Changed => null,
+            UserChangeOutcome.NotAllowed => Problems.Forbidden.ToResult(
+                "Admins cannot demote, suspend or delete themselves. Ask another admin."
+            ),
             _ => Problems.UnknownUser.ToResult(),
         };
-    }
 
     internal static async Task<IResult> ShowAsync(Guid id, UserStore users, Quotas quotas, CancellationToken ct) =>
         await users.FindAsync(id, ct) is { } user
-            ? PlainJson.Answer(UserBody.Of(user, await quotas.UseAsync(id, ct)), AccountJson.Default.UserBody)
+            ? PlainJson.Answer(
+                UserBody.Of(user, await quotas.UseAsync(id, ct), await users.FindMethodsAsync(id, ct)),
+                AccountJson.Default.UserBody
+            )
             : Problems.UnknownUser.ToResult();
 }

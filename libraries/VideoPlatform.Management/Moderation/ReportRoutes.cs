@@ -14,6 +14,7 @@ internal static class ReportRoutes
         routes
             .MapPost("/api/v1/videos/{videoId}/reports", ReportAsync)
             .AllowAnonymous()
+            .AllowViewers()
             .WithMetadata(new RouteAccess("anybody who can watch the video"))
             .Describe("reportVideo", "Report a video to the admins")
             .Query("token", "A playback token, for a private video.")

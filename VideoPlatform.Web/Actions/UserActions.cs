@@ -1,0 +1,57 @@
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Mvc;
+using VideoPlatform.Web.Api;
+
+namespace VideoPlatform.Web.Actions;
+
+/// <summary>What admins do on the page of users.</summary>
+internal static class UserActions
+{
+    public static void MapUserActions(this RouteGroupBuilder own)
+    {
+        own.MapPost(
+            "/users/{id:guid}",
+            async (HttpContext context, PlatformApi api, Guid id, [FromForm] string? dailyQuota, [FromForm] string role) =>
+            {
+                // The API explains what is no number.
+                JsonNode? quota =
+                    string.IsNullOrWhiteSpace(dailyQuota) ? null
+                    : int.TryParse(dailyQuota, out var videos) ? videos
+                    : dailyQuota;
+                JsonObject change = new() { ["role"] = role, ["daily_quota"] = quota };
+                using var changed = await api.SendAsync(HttpMethod.Patch, $"/api/v1/users/{id}", change);
+                return context.Done("Saved.");
+            }
+        );
+        own.MapPost("/users/{id:guid}/suspend", async (HttpContext context, PlatformApi api, Guid id) =>
+        {
+            using var changed = await api.SendAsync(HttpMethod.Patch, $"/api/v1/users/{id}", new { disabled = true });
+            return context.Done("The account is suspended.");
+        });
+        own.MapPost("/users/{id:guid}/reinstate", async (HttpContext context, PlatformApi api, Guid id) =>
+        {
+            using var changed = await api.SendAsync(HttpMethod.Patch, $"/api/v1/users/{id}", new { disabled = false });
+            return context.Done("The account can sign in again.");
+        });
+        own.MapPost("/users/{id:guid}/delete", async (HttpContext context, PlatformApi api, Guid id) =>
+        {
+            using var deleted = await api.SendAsync(HttpMethod.Delete, $"/api/v1/users/{id}", null);
+            return context.Done("The account was deleted.");
+        });
+        own.MapPost("/users/{id:guid}/reset-link", async (HttpContext context, PlatformApi api, Guid id) =>
+            Give(context, await api.SendAsync<CreatedLink>(HttpMethod.Post, $"/api/v1/users/{id}/reset-link", new { }))
+        );
+        own.MapPost("/invitations", async (HttpContext context, PlatformApi api, [FromForm] string email, [FromForm] string role) =>
+            Give(context, await api.SendAsync<CreatedLink>(HttpMethod.Post, "/api/v1/invitations", new { email, role }))
+        );
+        own.MapPost("/invitations/{id:guid}/revoke", async (HttpContext context, PlatformApi api, Guid id) =>
+        {
+            using var revoked = await api.SendAsync(HttpMethod.Delete, $"/api/v1/invitations/{id}", null);
+            return context.Done("The invitation no longer works.");
+        });
+    }
+
+    /// <summary>Without a configured public address the link is relative, and the admin's own view of the site completes it.</summary>
+    private static IResult Give(HttpContext context, CreatedLink link) =>
+        context.Give(link.Url.StartsWith('/') ? $"{context.Request.Scheme}://{context.Request.Host}{link.Url}" : link.Url);
+}

@@ -1,0 +1,35 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Net.Mail;
+
+namespace VideoPlatform.Management.Accounts;
+
+/// <summary>Decides which email addresses an account can get.</summary>
+internal static class AddressRules
+{
+    /// <summary>RFC 5321 allows a path of 256 characters, including its angle brackets.</summary>
+    public const int MaxLength = 254;
+
+    public static ProblemResult NoAddress { get; } =
+        Problems.InvalidField.ToResult($"email must be an address like name@example.com, with at most {MaxLength} characters.");
+
+    public static bool IsAddress([NotNullWhen(true)] string? email) =>
+        email is { Length: > 0 and <= MaxLength }
+        && email.IsText()
+        && MailAddress.TryCreate(email, out var parsed)
+        && parsed.Address == email;
+
+    /// <summary>Treats the configured admin's address as taken, so that no one else can get it first.</summary>
+    /// <returns>The refusal, or <see langword="null"/> if the address is allowed.</returns>
+    public static ProblemResult? Refuse(this AccountOptions options, string? email, bool isAdmin = false) =>
+        !IsAddress(email) ? NoAddress
+        : options.HasDomains && !IsInDomains(email, options.Domains)
+            ? Problems.RegistrationClosed.ToResult($"Only addresses at {string.Join(", ", options.Domains)} are allowed.")
+        : !isAdmin && email.Equals(options.AdminEmail, StringComparison.OrdinalIgnoreCase) ? Problems.EmailTaken.ToResult()
+        : null;
+
+    /// <summary>Some mail servers forward to another domain that the local part names after <c>%</c> or before <c>!</c>.</summary>
+    private static bool IsInDomains(string email, IEnumerable<string> domains) =>
+        email.Split('@') is [var local, var domain]
+        && !local.AsSpan().ContainsAny('%', '!')
+        && domains.Contains(domain, StringComparer.OrdinalIgnoreCase);
+}

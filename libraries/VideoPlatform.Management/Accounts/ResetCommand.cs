@@ -1,0 +1,53 @@
+using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Database;
+using Npgsql;
+
+namespace VideoPlatform.Management.Accounts;
+
+/// <summary><c>Upload.Api reset-password EMAIL</c>: prints a reset link. Needs only the database, and listens on no port.</summary>
+public static class ResetCommand
+{
+    public const string Name = "reset-password";
+
+    /// <returns>The exit code.</returns>
+    public static async Task<int> RunAsync(string[] args, CancellationToken ct)
+    {
+        using ConfigurationManager settings = new();
+        settings.AddJsonFile("appsettings.json", optional: true).AddEnvironmentVariables();
+        if (args is not [var email] || !AddressRules.IsAddress(email) || settings.GetConnectionString("videodb") is not { } connection)
+        {
+            await Console.Error.WriteLineAsync($"Usage: {Name} EMAIL, with Upload.Api's ConnectionStrings__videodb in the environment.");
+            return 2;
+        }
+
+        await using var source = NpgsqlDataSource.Create(connection);
+        await using var services = new ServiceCollection().AddSingleton(source).AddLifecycleDatabase().BuildServiceProvider();
+        var database = services.GetRequiredService<LifecycleDatabase>();
+        try
+        {
+            if (await new UserStore(database).FindAsync(email, ct) is not { } user)
+            {
+                return await FailAsync($"No account has the address {email}.");
+            }
+
+            if (await new LinkStore(database).CreateResetAsync(null, user.Id, TimeSpan.FromHours(1), ct) is not { } issued)
+            {
+                return await FailAsync($"{email} is suspended. Reset the password of an admin who is not.");
+            }
+
+            await Console.Error.WriteLineAsync($"Open this link within an hour to choose a password for {user.Email} and sign in:");
+            await Console.Out.WriteLineAsync(issued.UrlAt(settings[$"{AccountOptions.Section}:{nameof(AccountOptions.PublicUrl)}"] ?? ""));
+            return 0;
+        }
+        catch (NpgsqlException exception)
+        {
+            return await FailAsync($"The database is unavailable: {exception.Message}");
+        }
+    }
+
+    private static async Task<int> FailAsync(string message)
+    {
+        await Console.Error.WriteLineAsync(message);
+        return 1;
+    }
+}

@@ -1,0 +1,125 @@
+using Lifecycle.Store.Accounts;
+
+namespace VideoPlatform.Management.Accounts;
+
+/// <param name="NonceVerifier">A secret of the client. The token's nonce must end with a dot and its SHA-256 in base64url.</param>
+/// <param name="AccessToken">Lets the platform read the claims that only the provider's UserInfo endpoint has.</param>
+/// <param name="Invitation">The token of an invitation, for a first sign-in.</param>
+public sealed record SsoRequest(string? IdToken, string? NonceVerifier, string? AccessToken, string? Invitation);
+
+/// <summary>Routes of <c>/api/v1/auth/sso</c>, which take the result of an OpenID Connect code flow.</summary>
+internal static class SsoRoutes
+{
+    private const string RequestExample = $$"""
+        {"id_token":"eyJhbGciOiJSUzI1NiJ9.e30.example","nonce_verifier":"{{LinkRoutes.TokenExample}}"}
+        """;
+
+    public static void MapSso(this RouteGroupBuilder auth)
+    {
+        auth.MapPost("/sso", LoginAsync)
+            .AllowAnonymous()
+            .Describe("loginWithSso", "Exchange the identity provider's ID token for a login")
+            .Takes<SsoRequest>(RequestExample)
+            .Returns<LoginBody>(200, "A login. The first one creates the account.", LoginIssuer.LoginExample)
+            .Fails(
+                Problems.InvalidIdentity,
+                Problems.MethodDisabled,
+                Problems.Forbidden,
+                Problems.RegistrationClosed,
+                Problems.AccountSuspended,
+                Problems.UnknownLink,
+                Problems.EmailTaken
+            );
+        auth.MapPost("/sso/connect", ConnectAsync)
+            .Describe("connectSso", "Let an identity sign in to this account")
+            .Note("Needs the token of a login that is at most 10 minutes old.")
+            .Takes<SsoRequest>(RequestExample)
+            .Returns(204, "Connected.")
+            .Fails(Problems.InvalidIdentity, Problems.MethodDisabled, Problems.Forbidden, Problems.IdentityTaken);
+    }
+
+    private static async Task<IResult> LoginAsync(
+        SsoRequest request,
+        HttpRequest http,
+        IdTokenVerifier verifier,
+        IdentityStore identities,
+        LinkStore links,
+        LoginIssuer issuer,
+        IOptions<OidcOptions> oidc,
+        IOptions<AccountOptions> accounts,
+        CancellationToken ct
+    )
+    {
+        var (claims, refusal) = await verifier.VerifyAsync(request, ct);
+        if (claims is null)
+        {
+            return refusal!;
+        }
+
+        var (role, mapsRoles) = (claims.RoleBy(oidc.Value), IdentityClaims.MapsRoles(oidc.Value));
+        var user = await identities.FindUserAsync(claims.Identity, ct);
+        if (mapsRoles && user is not null)
+        {
+            user = await identities.ApplyRoleAsync(user, role ?? Role.Viewer, ct); // even if refused below: its API keys have the role too
+        }
+
+        if (mapsRoles && role is null)
+        {
+            return Problems.Forbidden.ToResult("The identity provider gives you no role on this platform. Ask an admin.");
+        }
+
+        if (user is not null)
+        {
+            return await issuer.BeginAsync(user, http, ct);
+        }
+
+        var invitation = request.Invitation is null ? null : await links.FindAsync(request.Invitation, ct);
+        refusal = request.Invitation is null
+            ? RefuseUninvited(claims, role, accounts.Value)
+            : LinkRoutes.RefuseToJoin(invitation, accounts.Value);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        role = mapsRoles ? role : invitation?.Role ?? role;
+        var created = await identities.CreateUserAsync(
+            claims.Identity,
+            invitation?.Email ?? claims.Email!,
+            role ?? Role.User,
+            invitation,
+            ct
+        );
+        return created is { User: null, Refusal: AdmissionRefusal.EmailTaken }
+            ? Problems.EmailTaken.ToResult("An account has this address. Sign in to it, then connect single sign-on on the account page.")
+            : await issuer.BeginAsync(created, http, ct);
+    }
+
+    /// <summary>A provider can be open to the world, so it bypasses restricted registration only for those whom a role admits.</summary>
+    private static ProblemResult? RefuseUninvited(IdentityClaims claims, Role? role, AccountOptions options) =>
+        role is null && options.Registration != RegistrationMode.Open ? Problems.RegistrationClosed.ToResult()
+        : !AddressRules.IsAddress(claims.Email) ? Problems.Forbidden.ToResult("The identity provider has sent no email address.")
+        : options.HasDomains && !claims.IsEmailVerified
+            ? Problems.RegistrationClosed.ToResult("The identity provider has not verified your email address.")
+        : options.Refuse(claims.Email, isAdmin: role == Role.Admin);
+
+    private static async Task<IResult> ConnectAsync(
+        Caller caller,
+        SsoRequest request,
+        IdTokenVerifier verifier,
+        IdentityStore identities,
+        LoginIssuer issuer,
+        CancellationToken ct
+    )
+    {
+        if (await issuer.RefuseUnlessRecentAsync(caller, ct) is { } stale)
+        {
+            return stale;
+        }
+
+        var (claims, refusal) = await verifier.VerifyAsync(request, ct);
+        return claims is null ? refusal!
+            : await identities.ConnectAsync(claims.Identity, caller.UserId, caller.LoginId!.Value, ct) ? TypedResults.NoContent()
+            : Problems.IdentityTaken.ToResult();
+    }
+}
