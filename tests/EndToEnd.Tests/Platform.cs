@@ -41,6 +41,7 @@ public sealed class Platform : IAsyncLifetime
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("videoplatform-e2e-");
     private AppHostRun? _run;
     private TestStore? _store;
+    private List<(string Name, string Value)> _addedSettings = [];
 
     public DistributedApplication Application => _run?.Application ?? throw new InvalidOperationException("The platform is not started.");
 
@@ -117,6 +118,7 @@ public sealed class Platform : IAsyncLifetime
             // Not in Settings, because Aspire gives every service the dashboard's endpoint.
             builder
                 .CreateResourceBuilder(service)
+                .WithEnvironment(context => _addedSettings.ForEach(each => context.EnvironmentVariables[each.Name] = each.Value))
                 .WithEnvironment("OTEL_EXPORTER_OTLP_ENDPOINT", Traces.Endpoint)
                 .WithEnvironment("OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf");
         }
@@ -205,6 +207,13 @@ public sealed class Platform : IAsyncLifetime
         await CommandAsync(resource, KnownResourceCommands.RestartCommand);
         await HealthyAsync(resource);
         Store.Database.Source.Clear(); // the server's restart can break pooled connections
+    }
+
+    /// <summary>Restarts Upload.Api and the web client with these settings in addition to the usual ones.</summary>
+    public Task RestartAccountServicesAsync(IEnumerable<(string Name, string Value)> settings)
+    {
+        _addedSettings = [.. settings.Select(each => (each.Name.Replace(":", "__", StringComparison.Ordinal), each.Value))];
+        return Task.WhenAll(UploadReplicas.Append("web-1").Select(RestartAsync));
     }
 
     /// <summary>Kills a resource's process, and waits until its successor is healthy.</summary>

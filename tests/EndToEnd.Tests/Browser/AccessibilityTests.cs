@@ -35,7 +35,8 @@ public sealed class AccessibilityTests(Platform platform)
         await admin.SignInAsAdminAsync();
         List<string> findings = [];
         await CheckAsync(stranger.Page, "/", "/sign-in", "/sign-up", $"/watch/{video}", $"/embed/{video}", $"/watch/{Guid.NewGuid()}");
-        await CheckAsync(admin.Page, "/system");
+        await CheckAsync(stranger.Page, "/web/forgot", "/web/join", "/web/reset#used");
+        await CheckAsync(admin.Page, "/users", "/users?tab=invitations", "/system");
         await CheckAsync(
             visitor.Page,
             "/library",
