@@ -1,4 +1,4 @@
-{{- /* The variables of each component. $(KEY) is a key of the Secret. ChartTests compares them with the AppHost's manifest. */}}
+{{- /* The variables of each component. $(KEY) is a key of the Secret. A test compares them with the AppHost's manifest. */}}
 {{- $r := .Release.Name }}
 {{- $chunks := .Values.chunkStore.enabled }}
 {{- $metadata := printf "http://%s-storage-metadata:8080" $r }}

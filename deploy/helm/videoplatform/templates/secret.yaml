@@ -1,5 +1,7 @@
 {{- if and .Values.existingSecret .Values.secrets }}
 {{- fail "Both secrets and existingSecret are set. Put all keys into the existing Secret." }}
+{{- else if regexMatch `(?i)://|(^|;) *(password|pwd|psw) *=` (get .Values.secrets "POSTGRES_SERVER") }}
+{{- fail "Every service receives POSTGRES_SERVER. Write it as Host=...;Port=..., and put Username and Password into POSTGRES_ACCOUNT." }}
 {{- else if not .Values.existingSecret }}
 {{- $name := include "videoplatform.secretName" . }}
 {{- $stored := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}

@@ -19,8 +19,6 @@ spec:
   podManagementPolicy: Parallel
   ordinals: { start: 1 }
   {{- include "videoplatform.claims" . | nindent 2 }}
-  {{- else if eq $name "storage-metadata" }}
-  strategy: { type: Recreate }
   {{- else }}
   strategy: { rollingUpdate: { maxUnavailable: 0, maxSurge: 25% } }
   {{- end }}
