@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Npgsql;
 using VideoPlatform.AppHost.Servers;
 using VideoPlatform.AppHost.State;
@@ -104,6 +105,7 @@ internal static class Stores
         return (Add("videodb"), Add("storagedb"));
     }
 
+    [SuppressMessage("Design", "MA0054", Justification = "The caught exception can quote the password.")]
     private static NpgsqlConnectionStringBuilder ParsePostgres(string text)
     {
         const string Form = "ConnectionStrings:postgres must have the form Host=...;Username=...;Password=... See docs/stores.md.";
@@ -114,7 +116,7 @@ internal static class Stores
         }
         catch (ArgumentException)
         {
-            throw new DistributedApplicationException(Form); // Npgsql's message can quote the password
+            throw new DistributedApplicationException(Form);
         }
     }
 }

@@ -10,7 +10,8 @@ fail() {
 # value NAME [DEFAULT] [FILE]: from .env
 value() {
   local found
-  found=$(sed -n "s/^$1=//p" "${3:-.env}" 2> /dev/null | tail -n 1 | sed -E "s/[[:space:]]+\$//; s/^([\"'])(.*)\\1$/\\2/") || true
+  found=$(sed -n "s/^$1=//p" "${3:-.env}" 2> /dev/null | tail -n 1 |
+    sed -E -e "s/^'([^']*)'[[:space:]]*(#.*)?\$/\1/" -e t -e 's/^"(.*)"[[:space:]]*(#.*)?$/\1/' -e t -e 's/[[:space:]]+(#.*)?$//') || true
   echo "${found:-${!1:-${2:-}}}"
 }
 

@@ -42,11 +42,15 @@ public sealed record PlatformDatabase(string Name, Assembly Scripts, IReadOnlyLi
                 await connection.OpenAsync(ct);
                 return connection;
             }
-            catch (PostgresException exception) when (names.Count > 0 && exception.SqlState != PostgresErrorCodes.InvalidPassword)
+            catch (NpgsqlException exception) when (names.Count > 0 && CanBeMissing(exception))
             {
                 await connection.DisposeAsync();
             }
         }
+
+        // PgBouncer 1.18 lets a client wait for a database that does not exist.
+        static bool CanBeMissing(NpgsqlException exception) =>
+            exception is PostgresException { SqlState: not PostgresErrorCodes.InvalidPassword } or { InnerException: TimeoutException };
     }
 
     /// <summary>Creates the database if the server does not have it yet. Only in run mode, Aspire does this.</summary>
@@ -59,7 +63,8 @@ public sealed record PlatformDatabase(string Name, Assembly Scripts, IReadOnlyLi
             return;
         }
 
-        var statement = await source.ScalarAsync<string>("select format('create database %I', $1::text)", [name], ct);
+        // template1 cannot be copied while a pooler has a session in it.
+        var statement = await source.ScalarAsync<string>("select format('create database %I template template0', $1::text)", [name], ct);
         try
         {
             await source.ExecuteAsync(statement!, [], ct);

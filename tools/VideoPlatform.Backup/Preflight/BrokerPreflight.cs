@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Authentication;
 using Lifecycle.Contracts.Messaging;
 using Lifecycle.Store.Messaging;
@@ -28,6 +29,7 @@ internal static class BrokerPreflight
         }
     }
 
+    [SuppressMessage("Design", "MA0054", Justification = "The caught exception can quote the password.")]
     private static Task<IConnection> ConnectAsync(string address, CancellationToken ct)
     {
         ConnectionFactory factory = new() { AutomaticRecoveryEnabled = false };
@@ -37,7 +39,7 @@ internal static class BrokerPreflight
         }
         catch (Exception exception) when (exception is ArgumentException or FormatException)
         {
-            throw new FormatException("The address cannot be read."); // the client's message can quote the password
+            throw new FormatException("The address cannot be read.");
         }
 
         factory.VerifyHostName();

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using VideoPlatform.Backup.Backups;
@@ -67,6 +68,7 @@ internal sealed class PostgresPreflight(PlatformDatabase database, string connec
             _ => "Check Host, Port, SSL Mode and the firewall.",
         };
 
+    [SuppressMessage("Design", "MA0054", Justification = "The caught exception can quote the password.")]
     private async Task ConnectAsync(CancellationToken ct)
     {
         try
@@ -77,7 +79,7 @@ internal sealed class PostgresPreflight(PlatformDatabase database, string connec
         }
         catch (ArgumentException)
         {
-            throw new FormatException("The connection string cannot be read."); // Npgsql's message can quote the password
+            throw new FormatException("The connection string cannot be read.");
         }
     }
 
