@@ -67,6 +67,18 @@ internal sealed class TestPlatform : IAsyncDisposable
         return platform;
     }
 
+    /// <param name="postgres">Another server, with both databases.</param>
+    public static async Task<TestPlatform> StartAsync(Servers servers, string postgres) =>
+        new(
+            await TestStore.CreateAsync(
+                $"{postgres};Database=videodb",
+                servers.RabbitMQ,
+                $"{servers.Storage};Bucket=t{Guid.NewGuid():N}",
+                Ct
+            ),
+            $"{postgres};Database=storagedb"
+        );
+
     /// <summary>Runs a command of the tool with this platform's settings.</summary>
     public Task<(int ExitCode, string Output)> RunAsync(params string[] arguments) => RunAsync(Settings(), arguments);
 

@@ -37,6 +37,9 @@ public sealed class S3Proxy : IAsyncDisposable
     /// <summary>Runs before a request is forwarded.</summary>
     public Func<HttpRequest, Task> Before { get; set; } = _ => Task.CompletedTask;
 
+    /// <summary>Can respond instead of the store, and returns whether it has.</summary>
+    public Func<HttpContext, Task<bool>> Responds { get; set; } = _ => Task.FromResult(false);
+
     /// <summary>Whether every request fails with 503.</summary>
     public bool IsDown { get; set; }
 
@@ -78,6 +81,11 @@ public sealed class S3Proxy : IAsyncDisposable
         }
 
         await Before(context.Request);
+        if (await Responds(context))
+        {
+            return;
+        }
+
         GetFault? fault = null;
         if (
             HttpMethods.IsGet(context.Request.Method)

@@ -13,7 +13,7 @@ namespace Testing;
 public sealed class TcpProxy : IAsyncDisposable
 {
     private readonly string _host;
-    private readonly int _port;
+    private volatile int _port;
     private readonly X509Certificate2? _certificate;
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly ConcurrentDictionary<Socket, bool> _open = new();
@@ -49,6 +49,9 @@ public sealed class TcpProxy : IAsyncDisposable
     }
 
     public void Mend() => _isCut = false;
+
+    /// <summary>Sends new connections to another server, as a name that has moved.</summary>
+    public void MoveTo(int port) => _port = port;
 
     public async Task CutForAsync(TimeSpan time)
     {

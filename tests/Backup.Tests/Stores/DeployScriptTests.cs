@@ -1,0 +1,37 @@
+namespace Backup.Tests.Stores;
+
+/// <summary>Runs a copy of deploy/ with an engine that prints what it receives.</summary>
+public sealed class DeployScriptTests
+{
+    private const string Postgres = "POSTGRES_SERVER='Host=db;SSL Mode=Require'\r\nPOSTGRES_ACCOUNT='Username=me;Password=a$b' # mine";
+
+    [Theory]
+    [InlineData(Postgres, "./compose up -d | grep _COUNT=0", "POSTGRES_COUNT=0")]
+    [InlineData("STORAGE_CONNECTION=Bucket=b\nMESSAGING_CONNECTION=amqps://mq", "./compose up | grep _COUNT=0", "MESSAGING_COUNT=0")]
+    [InlineData("STORAGE_CONNECTION=Bucket=b;Endpoint=https://s3", "./compose up | grep _COUNT=0", "MINIO_COUNT=0")]
+    [InlineData(
+        Postgres,
+        "./restore . | grep -oP '__videodb=\\K.*'",
+        "Host=db;SSL Mode=Require;Username=postgres;Password=;Username=me;Password=a$b;Database=videodb"
+    )]
+    [InlineData("MESSAGING_CONNECTION=amqps://mq", "./preflight | grep ^ConnectionStrings", "ConnectionStrings__messaging=amqps://mq")]
+    [InlineData("", "echo AWS_PROFILE=p >> settings.env; ./backup . | grep -o -e '--env AWS_PROFILE'", "--env AWS_PROFILE")]
+    [InlineData($"{Postgres}\nPOSTGRES_SERVER=Host=db;Password=p", "./compose up |& grep -o 'takes two lines'", "takes two lines")]
+    [InlineData("WEB_SECRET=s", ". ./common.sh; openssl() { :; }; add_missing_settings; value REGISTRATION", "open")]
+    [InlineData("", ". ./common.sh; openssl() { :; }; add_missing_settings; value REGISTRATION", "invite")]
+    public async Task The_scripts_follow_the_env_file(string variables, string command, string expected)
+    {
+        var folder = Directory.CreateTempSubdirectory("deploy scripts-");
+        var script = $$"""
+            cp -P "$0"/{backup,restore,preflight,compose,common.sh,settings.env,.env.example} .
+            echo "$1" > .env
+            printf '%s\n' '#!/bin/sh' 'echo "$*"; env; [ "$1" != network ]' > docker
+            chmod +x docker
+            export ENGINE=docker PATH=$PWD:$PATH
+            {{command}}
+            """;
+        var output = await Scripts.RunAsync(folder.FullName, "bash", ["-c", script, Repository.PathOf("deploy"), variables]);
+        folder.Delete(recursive: true);
+        Assert.Equal(expected, output.Trim());
+    }
+}
