@@ -15,6 +15,9 @@ internal sealed class PlatformStores : IAsyncDisposable
     /// <summary>A session of a backup waits this long for deletions that are in progress, or for another backup.</summary>
     private const string LockTimeout = "2min";
 
+    private const string SessionSettings =
+        $"set idle_in_transaction_session_timeout = 0; set statement_timeout = 0; set lock_timeout = '{LockTimeout}'";
+
     private readonly IConfiguration _settings;
     private readonly AmazonS3Client _s3;
 
@@ -58,7 +61,7 @@ internal sealed class PlatformStores : IAsyncDisposable
             }
                 .ToPrimary()
                 .ConnectionString
-        ).BeginSessionsWith($"set idle_in_transaction_session_timeout = 0; set statement_timeout = 0; set lock_timeout = '{LockTimeout}'").Build();
+        ).BeginSessionsWith(SessionSettings).Build();
 
     /// <summary>Opens the same platform again, after its databases were replaced.</summary>
     public PlatformStores Reopen() => new(_settings);

@@ -32,7 +32,7 @@ public sealed class StoreMatrixTests(Servers servers)
         await using OwnServer seaweed = new(
             "seaweedfs",
             ("PROGRAMS", PinnedPrograms.PrefixOf(Repository.Root, "stores") ?? ""),
-            ("PORTS", string.Join(' ', Enumerable.Range(0, 7).Select(_ => FreePorts.Tcp())))
+            ("FREE_PORTS", string.Join(' ', Enumerable.Range(0, 7).Select(_ => FreePorts.Tcp())))
         );
         await seaweed.StartAsync();
         await PassAsync(seaweed.Storage);
