@@ -20,7 +20,7 @@ internal static class CostsBench
 
     public static async Task<double> RunAsync(Session session, CancellationToken ct)
     {
-        var (seconds, requests) = session.Quick ? (6, 100) : (24, 4000);
+        var (seconds, requests) = session.Quick ? (6, 100) : (12, 2000);
         var source = await Sources.VideoAsync(session, "1920x1080", seconds, noise: 6, ct);
         Environment.SetEnvironmentVariable("POSTGRES_OPTIONS", "-c shared_preload_libraries=pg_stat_statements");
         var platform = await session.StartAsync(new(ApiReplicas: 1) { IsMinimal = true, Ladder = [] }, ct);

@@ -90,10 +90,10 @@ internal sealed class ScaleBench(Platform platform, IEnumerable<TcpProxy> proxie
         var seconds = session.Quick ? 72 : 240;
         string[] commands =
         [
-            "-f lavfi -i testsrc2=s=320x180:r=30:d=6 -pix_fmt yuv420p -c:v libx264 -preset veryfast -g 60 -sc_threshold 0 "
+            "-f lavfi -i testsrc2=s=128x72:r=30:d=6 -pix_fmt yuv420p -c:v libx264 -preset veryfast -g 60 -sc_threshold 0 "
                 + "-b:v 4M -maxrate 4M -bufsize 1M -x264-params nal-hrd=vbr:filler=1 piece.mp4",
-            $"-stream_loop {(seconds / 6) - 1} -i piece.mp4 -f lavfi -i sine=r=48000:d={seconds} "
-                + "-c:v copy -c:a aac -aac_coder fast frame.mp4",
+            $"-stream_loop {(seconds / 6) - 1} -i piece.mp4 -f lavfi -i anullsrc=r=48000:cl=mono:d={seconds} "
+                + "-c:v copy -c:a aac frame.mp4",
             "-i frame.mp4 -c copy -chunk_duration 500000 half.mp4",
         ];
         foreach (var command in commands)
@@ -102,7 +102,7 @@ internal sealed class ScaleBench(Platform platform, IEnumerable<TcpProxy> proxie
         }
 
         var byFrame = Path.Combine(session.Scratch, "frame.mp4");
-        Session.Print($"source: {seconds} s, 320x180, 30 frames/s, {new FileInfo(byFrame).Length / 1e6:0.0} MB");
+        Session.Print($"source: {seconds} s, 128x72, 30 frames/s, {new FileInfo(byFrame).Length / 1e6:0.0} MB");
         return (byFrame, Path.Combine(session.Scratch, "half.mp4"));
     }
 }
