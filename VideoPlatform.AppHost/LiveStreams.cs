@@ -53,7 +53,7 @@ internal static class LiveStreamResources
         return (ingestUrl, pullUrl);
     }
 
-    /// <summary>Adds the RTMP server. It has one replica, because a stream exists only in the process that accepted it.</summary>
+    /// <summary>Adds the RTMP server. It has one replica, because nothing here balances its port.</summary>
     private static IResourceBuilder<ProjectResource> AddIngest(
         this IDistributedApplicationBuilder builder,
         IResourceBuilder<ProjectResource> api
