@@ -64,11 +64,12 @@ public sealed class OrganisationTests(Platform platform, Organisation organisati
     {
         await using var person = await Visitor.OpenAsync(platform);
         await person.Page.GotoAsync(isInvited ? await InviteAsync() : "/sign-in");
+        await Expect(person.Page.GetByLabel("Email")).ToBeVisibleAsync(); // once an invitation has been checked
         await person.PressAsync(person.Page.GetByText(Provider));
         await AllowAsync(person, isInvited ? $"other{_name}" : _name);
         await person.Page.WaitForURLAsync("**/library");
         await person.Page.GotoAsync("/account");
-        await Expect(person.Page.Locator(".heading")).ToContainTextAsync($"Account {Email}");
+        await Expect(person.Page.Locator(".heading > span")).ToHaveTextAsync(Email);
         await Expect(person.Page.Locator("[type=password]")).ToHaveCountAsync(0);
     }
 
