@@ -10,7 +10,7 @@ public sealed class ChartManifestTests
     /// <summary>Aspire repeats the parts of each reference in variables that no service reads.</summary>
     private const string Unread = "^((VIDEODB|STORAGEDB|MESSAGING)_[A-Z]+|STORAGE_METADATA_HTTP)$";
 
-    private static readonly string[] _onlyInPods = ["HOME", "Metrics__Port", "Ingest__AdvertisedHost"];
+    private static readonly string[] _onlyInPods = ["HOME", "Metrics__Port", "Ingest__AdvertisedHost", "Ingest__Secret"];
 
     /// <summary>The parameters that are values of the chart, with their defaults. All others are keys of its Secret.</summary>
     private static readonly Dictionary<string, string> _values = new(StringComparer.Ordinal)

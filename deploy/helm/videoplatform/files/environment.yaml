@@ -102,6 +102,7 @@ ingest:
   LIVE_API: {{ $r }}-live-api:8080
   RTMP_PORT: 1935
   Ingest__AdvertisedHost: $(POD_IP)
+  Ingest__Secret: $(STREAM_PLAY_SECRET)
 
 processing-worker:
   <<: [*service, *messaging, *storage, *ingest]
