@@ -76,7 +76,7 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
 
     /// <summary>
     /// Refuses a request. The gateway never passes on a client's <c>If-None-Match</c>, and sends its own when a copy has expired. If the
-    /// video is unknown by then, the refusal replaces that copy. Otherwise the gateway would serve it again when no replica can answer.
+    /// video is unknown by then, the refusal replaces that copy, which the gateway of release 09ba5978 would serve in an outage.
     /// </summary>
     private static Task RefuseAsync(HttpContext context, Answer<ServedVideo> answer)
     {

@@ -275,38 +275,32 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
         Assert.Equal(Viewers, come);
     }
 
-    /// <summary>A refusal must take the place of the expired copy, or an outage would bring the copy back.</summary>
+    /// <summary>The video may have been deleted long ago, without a request since then that would have shown it.</summary>
     [Fact]
-    public async Task What_was_cached_of_a_video_that_became_private_does_not_come_back_when_all_replicas_fail()
+    public async Task An_expired_copy_is_served_neither_when_all_replicas_fail_nor_while_another_request_renews_it()
     {
         var path = $"/stream/{Guid.NewGuid()}/segment/v1-480p-00000.m4s";
-        var (status, failed) = (200, 0);
         gateway.Handler = (_, context) =>
         {
-            failed += status == 503 ? 1 : 0;
-            context.Response.StatusCode = status;
-            context.Response.Headers.ETag = status == 200 ? "\"a\"" : default;
-            if (status == 200 || (status == 404 && context.Request.Headers.IfNoneMatch == "\"a\"")) // as VideoEndpoints refuses
-            {
-                context.Response.Headers["X-Accel-Expires"] = "1";
-            }
-
-            return context.Response.WriteAsync(status == 200 ? "segment" : "", Ct);
+            context.Response.Headers["X-Accel-Expires"] = "1";
+            return context.Response.WriteAsync("segment", Ct);
         };
-        Assert.Equal("segment", await gateway.Http.GetStringAsync(path, Ct));
-        status = 404;
-        await Poll.UntilAsync(StatusAsync, seen => seen == 404, TimeSpan.FromSeconds(6), "the refusal");
-        status = 503;
-        await Poll.UntilAsync(
-            async () =>
-            {
-                Assert.NotEqual(200, await StatusAsync());
-                return failed;
-            },
-            count => count > 2,
-            TimeSpan.FromSeconds(10),
-            "the outage"
-        );
+        Assert.Equal(200, await StatusAsync());
+        gateway.Handler = (_, context) => Task.FromResult(context.Response.StatusCode = 503);
+        await Poll.UntilAsync(StatusAsync, status => status == 503, Timely.Within(6), "the copy's expiry");
+
+        TaskCompletionSource arrived = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        TaskCompletionSource released = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        gateway.Handler = (_, context) =>
+        {
+            context.Response.StatusCode = 404;
+            return arrived.TrySetResult() ? released.Task : Task.CompletedTask;
+        };
+        var first = StatusAsync();
+        await arrived.Task.WaitAsync(Timely.Within(6), Ct);
+        var second = await StatusAsync();
+        released.SetResult();
+        Assert.Equal((404, 404), (await first, second));
 
         async Task<int> StatusAsync()
         {

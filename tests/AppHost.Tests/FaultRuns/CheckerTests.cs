@@ -1,0 +1,111 @@
+using FaultRun.Faults;
+using FaultRun.Histories;
+
+namespace AppHost.Tests.FaultRuns;
+
+/// <summary>Each case changes one thing in a correct history, and must break exactly the rule that its name begins with.</summary>
+public sealed class CheckerTests
+{
+    private static readonly Entry[] _correct =
+    [
+        .. Enum.GetValues<FaultKind>().Select(kind => new FaultApplied(kind, "target")),
+        .. Enum.GetValues<Protocol>().SelectMany(Video),
+        .. Enumerable.Repeat(Read("Tus", 1, 200), 51),
+        .. Enumerable.Range(0, 10).Select(number => new LiveSegmentSeen("live", number, $"live-{number}", number * 100)),
+        .. Hide("Form", Hiding.Private, "video.updated"),
+        .. Hide("Parts", Hiding.Deleted, "video.deleted"),
+        Read("Form", 100, 200) with
+        {
+            HasToken = true,
+        },
+        new Acknowledged("early", Protocol.Form, 70),
+        new WebhookArrived("early", "video.uploaded", true),
+        .. Hide("early", Hiding.Withdrawn, "video.deleted"),
+        new Retried("GET /", "503"),
+        new FaultEnded(FaultKind.Kill, "target"),
+        new BucketListed(false, ["source"]),
+        new BucketListed(true, []),
+    ];
+
+    private static readonly Dictionary<string, Entry[]> _broken = new()
+    {
+        ["ready: stuck"] = Without(entry => entry is StatusSeen { Subject: "Tus", Status: "ready" }),
+        ["ready: failed first"] = [new StatusSeen("Tus", "failed"), .. _correct],
+        ["ready: went back"] = [.. _correct, new StatusSeen("Tus", "processing")],
+        ["decodes: a frame is missing"] = [.. _correct, new Decoded("Tus", false, 69, "")],
+        ["decodes: with errors"] = [.. _correct, new Decoded("Tus", false, 70, "invalid NAL unit size")],
+        ["decodes: empty recording"] = [.. _correct, new Decoded("Broadcast", false, 0, "")],
+        ["decodes: no audio"] = Without(entry => entry is Decoded { Video: "Tus", IsAudio: true }),
+        ["immutable: other bytes"] = [.. _correct, Read("Tus", 2, 200) with { Sha256 = "other" }],
+        ["live-order: time goes back"] = [.. _correct, new LiveSegmentSeen("live", 10, "live-10", 500)],
+        ["live-order: a number is reused"] = [.. _correct, new LiveSegmentSeen("live", 9, "other", 1000)],
+        ["hidden: private"] = [.. _correct, Read("Form", 70.1, 200)],
+        ["hidden: deleted"] = [.. _correct, Read("Parts", 70.1, 200)],
+        ["webhooks: lost"] = Without(entry => entry is WebhookArrived { Subject: "Tus", Name: "video.ready" }),
+        ["webhooks: unsigned"] = [.. _correct, new StatusSeen("show", "COMPLETE"), new WebhookArrived("show", "stream.completed", false)],
+        ["bucket: an object is left"] = [.. _correct, new BucketListed(true, ["source"])],
+        ["bucket: the run was cut short"] = _correct[..^1],
+        ["finished: a client gave up"] = [.. _correct, new GaveUp("uploader", "404")],
+        ["coverage: no drain"] = Without(entry => entry is FaultApplied { Kind: FaultKind.DrainNode }),
+        ["coverage: no tus"] = Without(entry => entry is Acknowledged { Protocol: Protocol.Tus }),
+        ["coverage: no late request"] = Without(entry => entry is Fetched { Status: 404 }),
+        ["coverage: the listing sees nothing"] = Without(entry => entry is BucketListed { IsFinal: false }),
+        ["coverage: clients ran after the faults"] = [.. _correct.OrderBy(entry => entry is not (FaultApplied or FaultEnded))],
+        ["coverage: nothing happened"] = [new BucketListed(true, [])],
+    };
+
+    public static TheoryData<string> Cases => [.. _broken.Keys];
+
+    [Fact]
+    public void A_correct_history_passes() => Assert.Empty(Checker.Check(_correct));
+
+    [Theory]
+    [MemberData(nameof(Cases))]
+    public void A_wrong_history_breaks_its_rule(string name) =>
+        Assert.Equal([name.Split(':')[0]], Checker.Check(_broken[name]).Select(violation => violation.Rule).Distinct());
+
+    [Fact]
+    public void A_history_is_read_as_it_was_written()
+    {
+        var path = Path.GetTempFileName();
+        using History history = new(path);
+        Array.ForEach(_broken["finished: a client gave up"], history.Add);
+        var read = History.Read(path);
+        File.Delete(path);
+
+        Assert.Equal(history.Snapshot().Where(entry => entry is not BucketListed), read.Where(entry => entry is not BucketListed));
+        Assert.Equal(["source"], read.OfType<BucketListed>().SelectMany(list => list.Keys));
+    }
+
+    [Fact]
+    public void A_seed_decides_its_faults_and_has_every_kind() => Assert.All(Enumerable.Range(1, 20), seed =>
+        {
+            Assert.Equal(Schedule.Of(seed), Schedule.Of(seed));
+            Assert.NotEqual(Schedule.Of(seed), Schedule.Of(seed + 1));
+            Assert.Equal(Enum.GetValues<FaultKind>(), Schedule.Of(seed).Select(fault => fault.Kind).Distinct().Order());
+        });
+
+    private static Entry[] Without(Func<Entry, bool> isLeftOut) => [.. _correct.Where(entry => !isLeftOut(entry))];
+
+    private static Fetched Read(string video, double sentAt, int status) =>
+        new(video, $"{video}/segment", false, sentAt, status, status == 200 ? "digest" : null);
+
+    private static Entry[] Video(Protocol protocol) =>
+        [
+            new Acknowledged($"{protocol}", protocol, protocol == Protocol.Broadcast ? null : 70),
+            new StatusSeen($"{protocol}", "processing"),
+            new StatusSeen($"{protocol}", "ready"),
+            new Decoded($"{protocol}", false, 70, ""),
+            new Decoded($"{protocol}", true, 329, ""),
+            new WebhookArrived($"{protocol}", "video.uploaded", true),
+            new WebhookArrived($"{protocol}", "video.ready", true),
+        ];
+
+    private static Entry[] Hide(string video, Hiding how, string webhook) =>
+        [
+            new Hidden(video, how) { At = 10 },
+            new WebhookArrived(video, webhook, true),
+            Read(video, 70, 200),
+            .. Enumerable.Repeat(Read(video, 71, 404), 10),
+        ];
+}

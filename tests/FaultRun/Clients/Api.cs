@@ -1,0 +1,86 @@
+using System.Net.Http.Headers;
+using System.Net.Http.Json;
+using System.Text;
+using System.Text.Json.Nodes;
+
+namespace FaultRun.Clients;
+
+internal sealed record Reply(string Request, int Status, HttpResponseHeaders Headers, byte[] Body)
+{
+    public string Text => Encoding.UTF8.GetString(Body);
+
+    public JsonNode Json => JsonNode.Parse(Body)!;
+
+    public bool IsTemporary => Status is >= 500 or 408 or 423 or 429 || (Status == 409 && Headers.RetryAfter is not null);
+
+    public string Field(string name) => Json[name]!.ToString();
+
+    public string? Header(string name) => Headers.TryGetValues(name, out var values) ? values.First() : null;
+
+    public Reply Expect(params int[] statuses) =>
+        statuses.Contains(Status) ? this : throw new InvalidOperationException($"{Request} returned {Status}: {Text}");
+}
+
+/// <summary>An HTTP client of the gateway that retries what the API calls temporary.</summary>
+internal sealed class Api(Uri gateway, History history, double timeoutSeconds) : IDisposable
+{
+    // Connections are short-lived, so that requests reach every gateway.
+    private readonly HttpClient _http = new(
+        new SocketsHttpHandler
+        {
+            UseProxy = false,
+            AllowAutoRedirect = false,
+            ConnectTimeout = TimeSpan.FromSeconds(2),
+            PooledConnectionLifetime = TimeSpan.FromSeconds(2),
+        }
+    )
+    {
+        BaseAddress = gateway,
+        Timeout = TimeSpan.FromSeconds(timeoutSeconds),
+    };
+
+    public Uri Gateway => gateway;
+
+    public async Task RegisterAsync()
+    {
+        var account = new { email = $"{Guid.NewGuid():N}@example.com", password = Guid.NewGuid().ToString() };
+        var reply = await SendAsync(HttpMethod.Post, "/api/v1/auth/register", account);
+        _http.DefaultRequestHeaders.Add("X-API-Key", reply.Expect(201).Field("api_key"));
+    }
+
+    /// <returns>The response, or <see langword="null"/> if there was none or it asks for a retry.</returns>
+    public async Task<Reply?> TryAsync(HttpRequestMessage request)
+    {
+        using var owned = request;
+        var name = $"{request.Method} {request.RequestUri!.OriginalString.Split('?')[0]}";
+        try
+        {
+            using var response = await _http.SendAsync(request);
+            Reply reply = new(name, (int)response.StatusCode, response.Headers, await response.Content.ReadAsByteArrayAsync());
+            if (!reply.IsTemporary)
+            {
+                return reply;
+            }
+
+            history.Add(new Retried(name, reply.Status.ToString()));
+        }
+        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException or IOException)
+        {
+            history.Add(new Retried(name, exception.GetType().Name));
+        }
+
+        return null;
+    }
+
+    public async Task<Reply> SendAsync(Func<HttpRequestMessage> request)
+    {
+        Reply? reply = null;
+        await Wait.ForAsync("a response", async () => (reply = await TryAsync(request())) is not null);
+        return reply!;
+    }
+
+    public Task<Reply> SendAsync(HttpMethod method, string path, object? body = null) =>
+        SendAsync(() => new(method, path) { Content = body is null ? null : JsonContent.Create(body) });
+
+    public void Dispose() => _http.Dispose();
+}

@@ -1,0 +1,95 @@
+using System.Collections.Concurrent;
+
+namespace FaultRun.Clients;
+
+/// <summary>Takes videos through their life: uploads and plays them, then keeps them, makes them private or deletes them.</summary>
+internal sealed class Owner(Api api, Player player, History history)
+{
+    /// <summary>Taken in turns, so that a short run has each of them.</summary>
+    private static readonly Hiding?[] _fates = [Hiding.Private, Hiding.Deleted, null];
+
+    private readonly ConcurrentDictionary<string, Hiding?> _kept = new();
+    private int _played = -1;
+
+    public async Task UploadAsync(Protocol protocol, Clip clip, bool withdraws)
+    {
+        var video = await new Uploader(api).UploadAsync(protocol, clip.Bytes);
+        history.Add(new Acknowledged(video, protocol, clip.Frames));
+        if (withdraws)
+        {
+            await Wait.SecondsAsync(2);
+            await player.PlayEarlyAsync(video);
+            await HideAsync(video, Hiding.Withdrawn);
+            return;
+        }
+
+        await FollowAsync(video);
+    }
+
+    /// <summary>Waits until the recording of a stream that has ended is a video, and treats it as an upload.</summary>
+    public async Task FollowRecordingAsync(string video)
+    {
+        await Wait.ForAsync($"the recording {video}", async () => (await api.SendAsync(HttpMethod.Get, PathOf(video))).Status != 404);
+        await FollowAsync(video);
+    }
+
+    /// <summary>Decodes again what was not deleted, to show that later faults did not damage it.</summary>
+    public Task ReplayAsync() => Parallel.ForEachAsync(_kept, async (kept, _) =>
+        {
+            history.Add(new StatusSeen(kept.Key, await StatusAsync(kept.Key)));
+            await player.DecodeAsync(kept.Key, kept.Value is null ? "" : $"?token={await TokenAsync(kept.Key)}");
+        });
+
+    /// <summary>Deletes only videos that a client knows. A duplicate that a retry has created therefore stays in the bucket.</summary>
+    public Task DeleteAllAsync() => Parallel.ForEachAsync(_kept.Keys, async (video, _) => await HideAsync(video, Hiding.Deleted));
+
+    private static string PathOf(string video) => $"/api/v1/videos/{video}";
+
+    private async Task FollowAsync(string video)
+    {
+        string? last = null;
+        await Wait.ForAsync($"the processing of {video}", async () =>
+        {
+            var status = await StatusAsync(video);
+            if (status != last)
+            {
+                history.Add(new StatusSeen(video, last = status));
+            }
+
+            await (status == "processing" ? player.PlayEarlyAsync(video) : Task.CompletedTask);
+            return status is "ready" or "failed";
+        });
+        if (last != "ready")
+        {
+            return;
+        }
+
+        await player.DecodeAsync(video);
+        var fate = _fates[Interlocked.Increment(ref _played) % _fates.Length];
+        await (fate is { } how ? HideAsync(video, how) : Task.CompletedTask);
+        if (fate != Hiding.Deleted)
+        {
+            _kept[video] = fate;
+        }
+    }
+
+    private async Task<string> StatusAsync(string video) =>
+        (await api.SendAsync(HttpMethod.Get, PathOf(video))).Expect(200).Field("status");
+
+    private async Task<string> TokenAsync(string video) =>
+        (await api.SendAsync(HttpMethod.Post, $"{PathOf(video)}/playback-tokens", new { })).Expect(200, 201).Field("token");
+
+    private async Task HideAsync(string video, Hiding how)
+    {
+        if (how == Hiding.Private)
+        {
+            (await api.SendAsync(HttpMethod.Patch, PathOf(video), new { visibility = "private" })).Expect(200);
+        }
+        else if ((await api.TryAsync(new(HttpMethod.Delete, PathOf(video))))?.Expect(204) is null)
+        {
+            (await api.SendAsync(HttpMethod.Delete, PathOf(video))).Expect(204, 404); // the first request may have been committed
+        }
+
+        history.Add(new Hidden(video, how));
+    }
+}

@@ -1,0 +1,85 @@
+using System.Text.Json.Serialization;
+
+namespace FaultRun.Histories;
+
+/// <summary>One line of a history: something that a client did or saw, or a fault.</summary>
+[JsonPolymorphic(TypeDiscriminatorPropertyName = "type")]
+[JsonDerivedType(typeof(Acknowledged), nameof(Acknowledged))]
+[JsonDerivedType(typeof(StatusSeen), nameof(StatusSeen))]
+[JsonDerivedType(typeof(Decoded), nameof(Decoded))]
+[JsonDerivedType(typeof(Fetched), nameof(Fetched))]
+[JsonDerivedType(typeof(LiveSegmentSeen), nameof(LiveSegmentSeen))]
+[JsonDerivedType(typeof(Hidden), nameof(Hidden))]
+[JsonDerivedType(typeof(WebhookArrived), nameof(WebhookArrived))]
+[JsonDerivedType(typeof(BucketListed), nameof(BucketListed))]
+[JsonDerivedType(typeof(Retried), nameof(Retried))]
+[JsonDerivedType(typeof(GaveUp), nameof(GaveUp))]
+[JsonDerivedType(typeof(FaultApplied), nameof(FaultApplied))]
+[JsonDerivedType(typeof(FaultEnded), nameof(FaultEnded))]
+public abstract record Entry
+{
+    /// <summary>Seconds since the run began. All clients share one monotonic clock.</summary>
+    public double At { get; init; }
+}
+
+public enum Protocol
+{
+    Form,
+    Parts,
+    Tus,
+    Broadcast,
+}
+
+public enum Hiding
+{
+    Private,
+    Deleted,
+
+    /// <summary>Deleted directly after the upload, so the video need not become READY.</summary>
+    Withdrawn,
+}
+
+public enum FaultKind
+{
+    Kill,
+    KillAll,
+    DeletePod,
+    Freeze,
+    RestartStore,
+    FillVolume,
+    CutNode,
+    DrainNode,
+}
+
+/// <summary>The platform has accepted a whole file, or has shown a broadcast that it must therefore record.</summary>
+/// <param name="Frames">The source's video frames; unknown for a broadcast.</param>
+public sealed record Acknowledged(string Video, Protocol Protocol, int? Frames) : Entry;
+
+/// <param name="Subject">A video, whose status is in lower case, or a live stream, whose status is in upper case.</param>
+public sealed record StatusSeen(string Subject, string Status) : Entry;
+
+public sealed record Decoded(string Video, bool IsAudio, int Frames, string Errors) : Entry;
+
+/// <summary>A player's request and its response.</summary>
+/// <param name="Sha256">Only for a segment that arrived whole.</param>
+public sealed record Fetched(string Subject, string Path, bool HasToken, double SentAt, int Status, string? Sha256) : Entry;
+
+/// <param name="DecodeTime">Of the segment's first sample, in the track's time scale.</param>
+public sealed record LiveSegmentSeen(string Playlist, long Sequence, string Path, long DecodeTime) : Entry;
+
+/// <summary>The platform has confirmed the change to the video's owner.</summary>
+public sealed record Hidden(string Video, Hiding How) : Entry;
+
+public sealed record WebhookArrived(string Subject, string Name, bool IsSigned) : Entry;
+
+/// <param name="Keys">Objects and unfinished multipart uploads that were not there before the run.</param>
+public sealed record BucketListed(bool IsFinal, IReadOnlyList<string> Keys) : Entry;
+
+public sealed record Retried(string Request, string Reason) : Entry;
+
+/// <summary>A client got a response that no outage explains, or the platform did not recover in time.</summary>
+public sealed record GaveUp(string Actor, string Reason) : Entry;
+
+public sealed record FaultApplied(FaultKind Kind, string Target) : Entry;
+
+public sealed record FaultEnded(FaultKind Kind, string Target) : Entry;
