@@ -50,12 +50,12 @@ internal sealed class RateLimiting(
         var address = ClientKey.Of(context.Connection.RemoteIpAddress);
         var isOpen = endpoint?.Metadata.GetMetadata<IAllowAnonymous>() is not null;
         var isRead = HttpMethods.IsGet(context.Request.Method) || HttpMethods.IsHead(context.Request.Method);
-        var isSignIn = isOpen && !isRead;
+        var isSignIn = isOpen && !isRead && context.Request.Path.StartsWithSegments("/api/v1/auth", StringComparison.OrdinalIgnoreCase);
         var (key, limit) = Caller.Of(context.User) switch
         {
             _ when isSignIn => ($"sign-in {address}", limits.SignIn), // even with a credential, because anyone can have many accounts
             { } caller => (ClientKey.Of(caller), limits.OfTier(caller.Tier)),
-            null when isOpen || (isRead && HasEndedLogin(context.Request)) => ($"public {address}", limits.Public),
+            null when isRead && (isOpen || HasEndedLogin(context.Request)) => ($"public {address}", limits.Public),
             null => (address, limits.Address),
         };
         var decision = await buckets.TakeAsync(key, limit, context.RequestAborted);

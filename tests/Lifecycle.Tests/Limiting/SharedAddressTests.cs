@@ -50,6 +50,12 @@ public sealed class SharedAddressTests(Servers servers)
 
         Assert.Equal((5, 15), (statuses.Count(status => status == 401), statuses.Count(status => status == 429)));
         Assert.Equal(["200 default"], await ReadAsync(member, "/api/v1/auth/me", 1));
+        foreach (var (client, policy) in ((HttpClient, string)[])[(member, "default"), (host.Http, "address")])
+        {
+            using var report = await client.PostAsJsonAsync($"/api/v1/videos/{Guid.NewGuid()}/reports", new { reason = "Spam." }, Ct);
+            Assert.Equal((404, policy), ((int)report.StatusCode, report.Header("RateLimit")?.Split('"')[1]));
+        }
+
         using var elsewhere = host.Client(forwardedFor: "192.0.2.1");
         Assert.Equal(401, await GuessAsync(elsewhere));
     }
