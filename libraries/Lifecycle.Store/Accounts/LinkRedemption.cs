@@ -21,7 +21,8 @@ public sealed class LinkRedemption(LifecycleDatabase database)
             ct
         );
 
-    public Task<AccountAdmission> ResetPasswordAsync(AccountLink link, string passwordHash, CancellationToken ct) =>
+    /// <param name="keepsIdentity">For a platform without password login, where the identity is the only way to sign in again.</param>
+    public Task<AccountAdmission> ResetPasswordAsync(AccountLink link, string passwordHash, bool keepsIdentity, CancellationToken ct) =>
         RedeemAsync(
             link,
             async transaction =>
@@ -29,8 +30,8 @@ public sealed class LinkRedemption(LifecycleDatabase database)
                 // A person who knew the old password could have connected their own identity.
                 var id = link.UserId!.Value;
                 await transaction.Connection.ExecuteAsync(
-                    "delete from identities i using users u where u.id = $1 and i.user_id = u.id and u.password_hash <> ''",
-                    [id],
+                    "delete from identities i using users u where u.id = $1 and i.user_id = u.id and u.password_hash <> '' and not $2",
+                    [id, keepsIdentity],
                     ct
                 );
                 await transaction.AuditAsync("user.reset_password", id, ct);

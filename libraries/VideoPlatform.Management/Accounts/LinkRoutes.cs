@@ -113,6 +113,7 @@ internal static class LinkRoutes
         PasswordRules rules,
         IPasswordHasher<User> hasher,
         LoginIssuer issuer,
+        IOptions<AccountOptions> options,
         CancellationToken ct
     )
     {
@@ -123,7 +124,7 @@ internal static class LinkRoutes
 
         return rules.Refuse(request.Password, link.Email)
             ?? await issuer.BeginAsync(
-                await redemption.ResetPasswordAsync(link, hasher.HashPassword(null!, request.Password!), ct),
+                await redemption.ResetPasswordAsync(link, hasher.HashPassword(null!, request.Password!), !options.Value.PasswordLogin, ct),
                 http,
                 ct
             );

@@ -106,10 +106,12 @@ public sealed class SingleSignOnTests(SharedStore shared, TokenIssuer provider) 
         Assert.Equal("viewer", (await host.MeAsync(login)).Field("role"));
 
         await host.Http.ExpectAsync("POST auth/login", new { email = ApiHost.AdminEmail, ApiHost.Password }, "403 method-disabled");
+        await shared.Store.ExecuteAsync("update users set password_hash = 'from before' where email = $1", subject);
         var ofCommand = await host.Get<LinkStore>().CreateResetAsync(null, Guid.Parse(login.Field("user_id")), TimeSpan.FromHours(1), Ct);
         await host.MeAsync(
             await host.Http.ExpectAsync("POST auth/password-reset/confirm", new { ofCommand!.Token, ApiHost.Password }, "200")
         );
+        Assert.Equal(login.Field("user_id"), (await host.Http.ExpectAsync(SignIn, With("\"staff\""), "200")).Field("user_id"));
     }
 
     [Fact]
