@@ -206,7 +206,19 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
 
         if (outcome == TransitionOutcome.Moved)
         {
-            await transaction.AuditAsync("video.upload", videoId, [("owner", video.OwnerId?.ToString())], ct);
+            // An upload token acts for its account. The web client sends every file with one.
+            var issuer = transaction.Actor is { UserId: null } ? video.OwnerId : null;
+            if (issuer is { } account)
+            {
+                transaction.ActingAs(account);
+            }
+
+            await transaction.AuditAsync(
+                "video.upload",
+                videoId,
+                [("owner", video.OwnerId?.ToString()), ("by", issuer is null ? null : "upload_token")],
+                ct
+            );
         }
 
         await transaction.CommitAsync(ct);

@@ -55,6 +55,15 @@ public sealed partial class ModerationTests
     }
 
     [Fact]
+    public async Task An_upload_with_a_token_is_listed_under_the_account_that_issued_it()
+    {
+        using var browser = _host.Client(At(await SendAsync(_owner, "POST upload-tokens", 201, new { }), "token"));
+        var video = At(await UploadAsync(new(Guid.Empty, browser), 100, 201), "videoId");
+        var found = await SendAsync(_admin, $"GET audit?actor={_owner.Id}");
+        Assert.Equal((video, "upload_token"), (At(found, "entries.0.resource_id"), At(found, "entries.0.details.by")));
+    }
+
+    [Fact]
     public async Task A_change_whose_entry_cannot_be_written_does_not_happen()
     {
         var video = await ReadyAsync();
