@@ -42,6 +42,28 @@ public sealed class RunningPlatformTests(Servers servers)
         await target.Store.SourceIsAsync((await completed.JsonAsync()).GetProperty("id").GetGuid(), file);
     }
 
+    [Fact]
+    public async Task A_restore_revives_no_link_and_has_the_usage_measured_again()
+    {
+        await using var platform = await TestPlatform.StartAsync(servers);
+        await using var target = await TestPlatform.StartAsync(servers);
+        await platform.ReadyAsync();
+        await platform.Store.ExecuteAsync("update video_usage set due = now() + interval '30 days'");
+        await platform.Store.ExecuteAsync(
+            """
+            insert into account_links (id, kind, email, role, expires_at)
+            values (gen_random_uuid(), 'invitation', 'a@example.com', 'admin', now() + interval '1 day')
+            """
+        );
+
+        await platform.SucceedAsync("backup", platform.Folder("backup"));
+        await target.SucceedAsync("restore", platform.Folder("backup"));
+
+        target.Store.Database.Source.Clear(); // its connections were to the replaced database
+        Assert.Equal(0, await target.Store.ScalarAsync<long>("select count(*) from account_links"));
+        Assert.Equal(1, await target.Store.ScalarAsync<long>("select count(*) from video_usage where due <= now()"));
+    }
+
     private static async Task<SessionClient> AccountAsync(Uri uploads)
     {
         using HttpClient client = new() { BaseAddress = uploads };

@@ -23,6 +23,8 @@ internal static class Adaptation
     )
     {
         await videos.ExecuteAsync(RenewTokens, [], ct);
+        await videos.ExecuteAsync("delete from account_links", [], ct); // they can have been used or revoked since the point
+        await videos.ExecuteAsync("update video_usage set due = now() where due is not null", [], ct); // a backup has only needed objects
         foreach (
             var upload in await videos.ListAsync(
                 """
