@@ -16,7 +16,7 @@ public sealed class CloudflareTests
         Assert.Throws<ValidationException>(() => Validator.ValidateObject(options, new(options), validateAllProperties: true));
         options.BaseUrl = "https://video.example.com/";
         Validator.ValidateObject(options, new(options), validateAllProperties: true);
-        var video = Guid.NewGuid();
+        var video = $"{Guid.NewGuid()}";
 
         Assert.Null(await new Cdn(services.GetRequiredService<IHttpClientFactory>(), Options.Create(options)).PurgeAsync(video, Ct));
 

@@ -40,8 +40,9 @@ public sealed class Cdn(IHttpClientFactory clients, IOptions<CdnOptions> options
 {
     private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(10);
 
+    /// <param name="id">Of a video or a live stream.</param>
     /// <returns>Why the purge failed, or <see langword="null"/> if it did not.</returns>
-    public async Task<string?> PurgeAsync(Guid videoId, CancellationToken ct)
+    public async Task<string?> PurgeAsync(string id, CancellationToken ct)
     {
         if (options.Value.PurgeUrl is not { Length: > 0 } url)
         {
@@ -52,8 +53,8 @@ public sealed class Cdn(IHttpClientFactory clients, IOptions<CdnOptions> options
         {
             Content =
                 options.Value.PurgeFormat == CdnOptions.Cloudflare
-                    ? JsonContent.Create(new { prefixes = new[] { $"{new Uri(options.Value.BaseUrl!).IdnHost}/stream/{videoId}" } })
-                    : JsonContent.Create(new { prefix = $"/stream/{videoId}/" }),
+                    ? JsonContent.Create(new { prefixes = new[] { $"{new Uri(options.Value.BaseUrl!).IdnHost}/stream/{id}" } })
+                    : JsonContent.Create(new { prefix = $"/stream/{id}/" }),
         };
         request.Headers.Authorization = options.Value.PurgeToken is { Length: > 0 } token ? new("Bearer", token) : null;
         using var limit = ct.Within(_timeout);

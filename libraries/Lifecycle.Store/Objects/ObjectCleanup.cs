@@ -76,7 +76,7 @@ public sealed partial class ObjectCleanup(LifecycleDatabase database, ObjectStor
 
         if (
             (needed is null or { State: VideoState.Deleted } || await IsPrivateAsync(connection, due.VideoId, ct))
-            && await cdn.PurgeAsync(due.VideoId, ct) is { } reason
+            && await PurgeAsync(connection, due.VideoId, ct) is { } reason
         )
         {
             Log.NotForgotten(logger, due.VideoId, reason);
@@ -89,6 +89,14 @@ public sealed partial class ObjectCleanup(LifecycleDatabase database, ObjectStor
         await transaction.CommitAsync(ct);
         Log.Swept(logger, due.VideoId, dead.Count, listed.Count - dead.Count);
         return true;
+    }
+
+    /// <summary>A CDN also has the content of a recording under the addresses of its live stream.</summary>
+    /// <returns>Why a purge failed, or <see langword="null"/> if none did.</returns>
+    private async Task<string?> PurgeAsync(NpgsqlConnection connection, Guid videoId, CancellationToken ct)
+    {
+        var streamId = await connection.ScalarAsync<string>("select id from streams where video_id = $1", [videoId], ct);
+        return await cdn.PurgeAsync($"{videoId}", ct) ?? (streamId is null ? null : await cdn.PurgeAsync(streamId, ct));
     }
 
     private static Task<bool> IsPrivateAsync(NpgsqlConnection connection, Guid videoId, CancellationToken ct) =>

@@ -19,6 +19,7 @@ public sealed partial class ModerationTests(SharedStore shared) : IClassFixture<
     {
         await shared.EmptyAsync();
         await _store.ExecuteAsync("delete from storage_quotas");
+        await _store.ExecuteAsync("delete from streams");
         _host = await shared.HostAsync(TestAccount.Nearby);
         _owner = await TestAccount.RegisterAsync(_host, Ct);
         var (id, token) = await _host.RegisterAsync(Ct);
