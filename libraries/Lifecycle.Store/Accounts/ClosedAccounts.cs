@@ -64,23 +64,34 @@ public sealed class ClosedAccounts(LifecycleDatabase database, VideoStore videos
             );
             await connection.ExecuteAsync(
                 """
-                update videos set owner_id = null, file_name = null, title = null, description = '', tags = '{}', language = null,
-                    metadata = '{}'
-                where owner_id = $1 and state = 'DELETED'
+                with erased as (
+                    update videos set owner_id = null, file_name = null, title = null, description = '', tags = '{}', language = null,
+                        metadata = '{}', takedown_reason = null, taken_down_at = null
+                    where owner_id = $1 and state = 'DELETED' returning id)
+                delete from reports where video_id = any(array(table erased))
+                """,
+                [id],
+                ct
+            );
+
+            // Without its owner and metadata a private stream would be open, and so would a recording that is made afterwards.
+            await connection.ExecuteAsync(
+                "update streams set playback_at = null where owner_id = $1 and playback_at is not null",
+                [id],
+                ct
+            );
+            await connection.ExecuteAsync(
+                """
+                update streams s set owner_id = null, title = 'Deleted', metadata = '{}', ingest_endpoints = '[]'
+                where owner_id = $1 and status in ('COMPLETE', 'FAILED') and workflow_due is null and playback_at is null
+                and not exists (select from live_sessions l where l.stream_id = s.id and l.state <> 'closed')
                 """,
                 [id],
                 ct
             );
             await connection.ExecuteAsync(
                 """
-                update streams set owner_id = null, title = 'Deleted', metadata = '{}', ingest_endpoints = '[]'
-                where owner_id = $1 and status in ('COMPLETE', 'FAILED') and workflow_due is null
-                """,
-                [id],
-                ct
-            );
-            await connection.ExecuteAsync(
-                """
+                with unlimited as (delete from storage_quotas where owner_id = $1)
                 delete from users u where u.id = $1
                 and not exists (select from videos where owner_id = u.id)
                 and not exists (select from streams where owner_id = u.id)

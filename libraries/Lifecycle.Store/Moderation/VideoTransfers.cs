@@ -1,3 +1,4 @@
+using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Limiting;
 
@@ -9,14 +10,17 @@ public sealed class VideoTransfers(LifecycleDatabase database)
     /// <summary>Videos per transaction. Their rows are locked meanwhile.</summary>
     public const int Batch = 200;
 
-    /// <returns>The number of videos moved, or null if <paramref name="to"/> is not an active account that can own videos.</returns>
+    /// <returns>The number of videos moved, or null if the owner was deleted or the recipient cannot own videos.</returns>
     /// <exception cref="StorageQuotaException">The recipient has no room for all videos, including those of later batches.</exception>
     public async Task<int?> MoveBatchAsync(Guid from, Guid to, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         var connection = transaction.Connection;
+
+        // The removal of a closed account would delete videos that it has listed before they were moved.
         if (
-            !await connection.ScalarAsync<bool>(
+            await LockedAccount.LockAsync(transaction, from, ct) is null
+            || !await connection.ScalarAsync<bool>(
                 "select closed_at is null and disabled_at is null and role <> 'viewer' from users where id = $1 for share",
                 [to],
                 ct

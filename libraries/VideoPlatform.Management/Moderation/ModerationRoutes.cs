@@ -113,7 +113,9 @@ internal static class ModerationRoutes
         {
             if (to == from || await transfers.MoveBatchAsync(from, to, ct) is not { } moved)
             {
-                return Problems.InvalidField.ToResult("to must name another account that is neither suspended nor a viewer.");
+                return await users.FindAsync(from, ct) is null
+                    ? Problems.UnknownUser.ToResult()
+                    : Problems.InvalidField.ToResult("to must name another account that is neither suspended nor a viewer.");
             }
 
             done = new(done.Transferred + moved, moved < VideoTransfers.Batch);
