@@ -4,6 +4,8 @@ using System.Net;
 using Amazon.S3;
 using Amazon.S3.Model;
 using Lifecycle.Store.Objects;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using VideoPlatform.Data;
 using VideoPlatform.ServiceDefaults;
 
@@ -175,7 +177,51 @@ public sealed class BucketTests(Servers servers) : IAsyncLifetime
         var file = Path.Combine(_folder.FullName, "credentials");
         var (access, secret) = (Part("AccessKey"), Part("SecretKey"));
         await File.WriteAllTextAsync(file, isFile ? $"[default]\naws_access_key_id={access}\naws_secret_access_key={secret}\n" : "", Ct);
-        // Nothing of the machine's own credentials is inherited, and no metadata service is asked.
+        string[] variables = isFile ? [] : [$"AWS_ACCESS_KEY_ID={access}", $"AWS_SECRET_ACCESS_KEY={secret}"];
+        await using var preflight = PreflightWithChain(Endpoint, [$"AWS_SHARED_CREDENTIALS_FILE={file}", .. variables]);
+        await preflight.ExitedAsync();
+        Assert.True(preflight.ExitCode == 0, preflight.Output);
+    }
+
+    [Fact]
+    [Trait("Category", "Stores")]
+    public async Task The_credential_chain_assumes_the_role_of_a_service_account()
+    {
+        const string Assumed = """
+            <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
+            <AccessKeyId>assumed</AccessKeyId><SecretAccessKey>secret</SecretAccessKey><SessionToken>session</SessionToken>
+            <Expiration>2999-01-01T00:00:00Z</Expiration>
+            </Credentials><AssumedRoleUser><Arn>arn:aws:sts::000000000000:assumed-role/video/test</Arn></AssumedRoleUser>
+            </AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
+            """;
+        var token = Path.Combine(_folder.FullName, "token");
+        await File.WriteAllTextAsync(token, "of-the-service-account", Ct);
+        var signed = "";
+        await using var server = LocalServer.Create();
+        server.MapPost("/", () => Assumed);
+        server.MapGet($"/{_bucket}", (HttpRequest request) =>
+        {
+            signed = $"{request.Headers.Authorization}";
+            return Results.StatusCode(403);
+        });
+        await server.StartAsync(Ct);
+        Uri address = new(server.Urls.Single());
+        string[] variables =
+        [
+            $"AWS_WEB_IDENTITY_TOKEN_FILE={token}",
+            "AWS_ROLE_ARN=arn:aws:iam::000000000000:role/video",
+            "AWS_REGION=eu-west-1",
+            $"AWS_ENDPOINT_URL_STS={address}",
+            $"HTTPS_PROXY={address}", // no request leaves the machine, even if the SDK ignores that endpoint
+        ];
+        await using var preflight = PreflightWithChain(address, variables);
+        await preflight.ExitedAsync();
+        Assert.True(signed.Contains("Credential=assumed/", StringComparison.Ordinal), preflight.Output);
+    }
+
+    /// <summary>Nothing of the machine's own credentials is inherited, and no metadata service is asked.</summary>
+    private ProductProcess PreflightWithChain(Uri endpoint, string[] variables)
+    {
         string[] launcher =
         [
             "env",
@@ -183,13 +229,10 @@ public sealed class BucketTests(Servers servers) : IAsyncLifetime
             $"PATH={Environment.GetEnvironmentVariable("PATH")}",
             $"HOME={_folder.FullName}",
             "AWS_EC2_METADATA_DISABLED=true",
-            $"AWS_SHARED_CREDENTIALS_FILE={file}",
-            .. isFile ? (string[])[] : [$"AWS_ACCESS_KEY_ID={access}", $"AWS_SECRET_ACCESS_KEY={secret}"],
-            $"ConnectionStrings__storage=AccessKey=unused;SecretKey=unused;Endpoint={Endpoint};Bucket={_bucket};Credentials=chain",
+            .. variables,
+            $"ConnectionStrings__storage=AccessKey=unused;SecretKey=unused;Endpoint={endpoint};Bucket={_bucket};Credentials=chain",
         ];
-        await using ProductProcess preflight = new(launcher, Repository.ProgramOf("VideoPlatform.Backup"), ["preflight"], []);
-        await preflight.ExitedAsync();
-        Assert.True(preflight.ExitCode == 0, preflight.Output);
+        return new(launcher, Repository.ProgramOf("VideoPlatform.Backup"), ["preflight"], []);
     }
 
     private string Part(string name) => (string)new DbConnectionStringBuilder { ConnectionString = servers.Storage }[name];
