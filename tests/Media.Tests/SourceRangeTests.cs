@@ -1,4 +1,5 @@
 using VideoPlatform.Media;
+using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Planning;
 using static Media.Tests.PartialSourceTests;
 
@@ -81,6 +82,20 @@ public sealed class SourceRangeTests
         }
     }
 
+    [Theory]
+    [InlineData(2, true)]
+    [InlineData(4, false)]
+    public async Task An_audio_segment_just_before_the_last_frames_waits_for_the_end_of_the_file(int framesAfterCut, bool waits)
+    {
+        var path = await SourceAsync();
+        var plan = await PlanAsync(path);
+        var frames = Math.Round(VideoPlan.SecondsOf(plan.Video!.Segments[1].Start) * plan.Audio[0].SampleRate / 1024) + framesAfterCut;
+        var track = await Sources.MakeAsync("stopped", "mp4", [.. AudioArguments.Build(plan, path).SkipLast(1), "-frames:a", $"{frames}"]);
+        await using WatchedStream file = new(await File.ReadAllBytesAsync(track, Ct));
+        var parts = AudioSegmenter.SplitAsync(plan, plan.Audio[0], 0, file, Sources.NewFolder("audio"), Ct);
+        Assert.Equal([waits, true], await parts.Select(_ => file.HasEnded).ToListAsync(Ct));
+    }
+
     [Fact]
     public async Task Any_ranges_are_fetched_exactly_and_once()
     {
@@ -131,4 +146,15 @@ public sealed class SourceRangeTests
 
     private static Task<ChunkResult> EncodeAsync(MediaPlan plan, SourceFile source) =>
         new ChunkEncoder(Pipeline.Ffmpeg).EncodeAsync(plan, Middle, source, Sources.NewFolder("chunk"), null, Ct);
+
+    private sealed class WatchedStream(byte[] content) : MemoryStream(content)
+    {
+        public bool HasEnded { get; private set; }
+
+        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            HasEnded |= Position == Length;
+            return base.ReadAsync(buffer, cancellationToken);
+        }
+    }
 }

@@ -11,12 +11,15 @@ internal static class AudioSegmenter
 {
     private const double MinLastSegmentSeconds = 1;
 
+    /// <summary>An encoder that stops at an error flushes this many frames with other bytes than the next attempt gives them.</summary>
+    private const int FlushedFrames = 2;
+
     /// <summary>How much longer than planned a segment can be: its cuts are at AAC frames, and the last frame is a whole one.</summary>
     private const double ToleranceSeconds = 0.1;
 
     /// <param name="originTicks">Time to subtract in addition to the output clock's shift.</param>
     /// <param name="file">A fragmented file. Reading can begin before it is complete.</param>
-    /// <returns>A part with one segment for each, as soon as it is written. Empty if there is no sound.</returns>
+    /// <returns>A part with one segment for each, as soon as its bytes are final. Empty if there is no sound.</returns>
     public static async IAsyncEnumerable<TrackPart> SplitAsync(
         MediaPlan plan,
         AudioTrackPlan track,
@@ -35,6 +38,7 @@ internal static class AudioSegmenter
         var initFile = await MediaFile.WriteAsync(scratchDir, $"audio/{track.Name}/init.mp4", init.Content, "video/mp4", ct);
         var written = 0;
         var pending = new List<Sample>();
+        Queue<TrackPart> held = [];
         var shift = (OutputClock.ShiftTicks + originTicks) * init.Timescale / VideoPlan.Timescale;
         using var cuts = Cuts(plan, track, init.Timescale).GetEnumerator();
         cuts.MoveNext();
@@ -49,14 +53,22 @@ internal static class AudioSegmenter
             {
                 if (pending.Count > 0 && sample.Presentation + (sample.Duration / 2) > cuts.Current)
                 {
-                    yield return await WriteAsync(sample.Presentation);
+                    held.Enqueue(await WriteAsync(sample.Presentation));
                     while (sample.Presentation + (sample.Duration / 2) > cuts.Current)
                     {
                         cuts.MoveNext();
                     }
                 }
                 pending.Add(sample);
+                while (pending.Count > FlushedFrames && held.TryDequeue(out var part))
+                {
+                    yield return part;
+                }
             }
+        }
+        foreach (var part in held)
+        {
+            yield return part;
         }
         if (pending.Count > 0)
         {
