@@ -17,6 +17,9 @@ public sealed class IngestOptions : IValidatableObject
     /// <summary>The IP address at which workers reach this very process. Each of several ingests needs it.</summary>
     public string AdvertisedHost { get; set; } = "";
 
+    /// <summary>Live.Api's Streams:PlaySecret. It signs <see cref="AdvertisedHost"/>.</summary>
+    public string Secret { get; set; } = "";
+
     /// <summary>Live.Api's address as HOST:PORT.</summary>
     public string LiveApi { get; set; } = "";
 
@@ -63,6 +66,11 @@ public sealed class IngestOptions : IValidatableObject
         if (AdvertisedHost.Length > 0 && !IPAddress.TryParse(AdvertisedHost, out _))
         {
             yield return new("Ingest:AdvertisedHost must be this ingest's IP address, or empty if it is the only ingest.");
+        }
+
+        if (AdvertisedHost.Length > 0 && Secret.Length == 0)
+        {
+            yield return new("Ingest:AdvertisedHost must be signed. Set Ingest:Secret to Live.Api's Streams:PlaySecret.");
         }
 
         if (!Uri.TryCreate($"http://{LiveApi}/", UriKind.Absolute, out var api) || api.PathAndQuery != "/")

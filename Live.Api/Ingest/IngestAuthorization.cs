@@ -153,7 +153,7 @@ internal sealed partial class IngestAuthorization(
         [LoggerMessage(LogLevel.Information, "Stream {StreamId}: the broadcaster disconnected from the ingest")]
         public static partial void Left(ILogger logger, string streamId);
 
-        [LoggerMessage(LogLevel.Warning, "The ingest refused a broadcaster: invalid stream key")]
+        [LoggerMessage(LogLevel.Warning, "The ingest refused a broadcaster: invalid stream key, or a wrong Ingest:Secret")]
         public static partial void WrongKey(ILogger logger);
 
         [LoggerMessage(

@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Live.Api.Ingest;
 
 /// <summary>
@@ -14,7 +12,7 @@ internal sealed record IngestCall(string StreamId, string Ingest)
 
     /// <param name="call">The expected value of the field <c>call</c>.</param>
     /// <param name="matches">Whether a stream has a key.</param>
-    /// <returns>The call, or <see langword="null"/> if the form or the key is invalid.</returns>
+    /// <returns>The call, or <see langword="null"/> if the form, the key or the ingest's signature is invalid.</returns>
     public static async Task<IngestCall?> ReadAsync(
         HttpRequest request,
         string call,
@@ -53,10 +51,10 @@ internal sealed record IngestCall(string StreamId, string Ingest)
 
     /// <summary>Workers connect to this address. It is in a header, because nginx would let a client add it to the form.</summary>
     private static string? IngestOf(HttpRequest request) =>
-        request.Headers["Ingest-Address"] switch
+        request.Headers[IngestAddressHeader.Name] switch
         {
             [] => "",
-            [{ } text] when IPEndPoint.TryParse(text, out var address) && address.Port > 0 => address.ToString(),
+            [{ } text] => IngestAddressHeader.Read(text, request.HttpContext.RequestServices.GetOptions<StreamOptions>().PlaySecret),
             _ => null,
         };
 }

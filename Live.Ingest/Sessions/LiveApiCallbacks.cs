@@ -1,4 +1,5 @@
 using System.Net;
+using VideoPlatform.ServiceDefaults;
 
 namespace Live.Ingest.Sessions;
 
@@ -42,7 +43,7 @@ internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, 
         ]);
         if (IPAddress.TryParse(options.Value.AdvertisedHost, out var host))
         {
-            form.Headers.Add("Ingest-Address", new IPEndPoint(host, options.Value.Port).ToString());
+            form.Headers.Add(IngestAddressHeader.Name, IngestAddressHeader.Write(new(host, options.Value.Port), options.Value.Secret));
         }
 
         try

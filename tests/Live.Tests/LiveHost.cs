@@ -26,6 +26,8 @@ internal sealed class LiveHost : IAsyncDisposable
 {
     public const string Ingest = "rtmp://127.0.0.1:1935/live";
 
+    public const string PlaySecret = "a secret that workers have too, as long as it has to be";
+
     public const string AllowedHost = "encoder.example.com";
 
     private readonly WebApplication _app;
@@ -53,7 +55,7 @@ internal sealed class LiveHost : IAsyncDisposable
             ("Logging:LogLevel:Default", "None"),
             ("Accounts:Secret", "a secret for tests, as long as it has to be"),
             ("Streams:IngestUrl", Ingest),
-            ("Streams:PlaySecret", "a secret that workers have too, as long as it has to be"),
+            ("Streams:PlaySecret", PlaySecret),
             ("Streams:AllowedHosts:0", AllowedHost),
             ("ratelimit:requestsPerSecond", "10000"),
             ("ratelimit:burst", "10000"),

@@ -1,6 +1,8 @@
+using System.Net;
 using Lifecycle.Store.Live;
 using Live.Api.Ingest;
 using Live.Tests.Rtmp;
+using VideoPlatform.ServiceDefaults;
 
 namespace Live.Tests;
 
@@ -54,22 +56,39 @@ public sealed class SeveralIngestsTests(LiveFixture live) : IClassFixture<LiveFi
         Assert.Equal(1, await live.Store.ScalarAsync<int>("select publishers from live_sessions where stream_id = $1", id));
     }
 
-    [Theory]
-    [InlineData("[::1]:1935", 204)]
-    [InlineData("127.0.0.1", 403)]
-    [InlineData("127.0.0.1:1935/other?", 403)]
-    public async Task An_ingest_is_named_by_an_IP_address_and_a_port(string address, int status)
+    [Fact]
+    public async Task A_stream_key_does_not_suffice_to_name_an_ingest()
     {
-        var id = Requests.NewId();
-        var key = live.Host.Get<PlayKeys>().KeyOf(id);
-        using FormUrlEncodedContent form = new([new("app", "live"), new("call", "play"), new("name", id), new("key", key)]);
-        form.Headers.Add("Ingest-Address", address);
-        using var response = await live.Host.Http.PostAsync(new Uri("/ingest/play", UriKind.Relative), form, Ct);
-        Assert.Equal(status, (int)response.StatusCode);
+        var id = await AwaitedAsync();
+        var key = live.Host.Get<StreamKeys>().KeyOf(id);
+        IPEndPoint address = new(IPAddress.Loopback, 1935);
+        string[] forged =
+        [
+            $"{address}",
+            IngestAddressHeader.Write(address, key),
+            IngestAddressHeader.Write(address, LiveHost.PlaySecret).Replace(":1935", ":1936", StringComparison.Ordinal),
+        ];
+        foreach (var value in forged)
+        {
+            using FormUrlEncodedContent form = new([new("app", "live"), new("call", "publish"), new("name", id), new("key", key)]);
+            form.Headers.Add(IngestAddressHeader.Name, value);
+            using var response = await live.Host.Http.PostAsync(new Uri("/ingest/publish", UriKind.Relative), form, Ct);
+            Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
+        }
+
+        Assert.Equal("", await live.Store.ScalarAsync<string>("select publisher_ingest from live_sessions where stream_id = $1", id));
     }
 
+    [Theory]
+    [InlineData("old|new", "old", "[::1]:1935")]
+    [InlineData("new|old", "old|new", "[::1]:1935")]
+    [InlineData("old", "new", null)]
+    [InlineData("old", "", null)]
+    public void An_address_is_accepted_while_its_secret_is(string ofIngest, string ofApi, string? address) =>
+        Assert.Equal(address, IngestAddressHeader.Read(IngestAddressHeader.Write(new(IPAddress.IPv6Loopback, 1935), ofIngest), ofApi));
+
     private static Task<IngestHost> StartAsync(LiveHost api) =>
-        IngestHost.StartAsync($"LiveApi={api.Http.BaseAddress!.Authority}", "AdvertisedHost=127.0.0.1");
+        IngestHost.StartAsync($"LiveApi={api.Http.BaseAddress!.Authority}", "AdvertisedHost=127.0.0.1", $"Secret={LiveHost.PlaySecret}");
 
     private Task<string> AssignedAsync(string id, IngestHost ingest) =>
         Poll.UntilAsync(

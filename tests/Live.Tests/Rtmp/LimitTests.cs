@@ -147,6 +147,7 @@ public sealed class LimitTests
     [InlineData("LiveApi=")]
     [InlineData("LiveApi=http://127.0.0.1:1")]
     [InlineData("Address=localhost")]
+    [InlineData("AdvertisedHost=127.0.0.1")]
     [InlineData("MaxConnections=0")]
     [InlineData("MaxBacklogBytes=1048576")]
     public void An_invalid_setting_stops_the_start_and_is_named(string setting)
