@@ -75,7 +75,7 @@ public sealed class ClusterTests : IClassFixture<FullRelease>
     }
 
     [Fact]
-    public async Task A_deleted_worker_stays_until_its_broadcast_has_ended()
+    public async Task A_terminating_worker_stays_until_its_broadcast_has_ended()
     {
         using var account = await PlatformAccount.RegisterAsync(Cluster.Gateway);
         string busy;
@@ -86,12 +86,16 @@ public sealed class ClusterTests : IClassFixture<FullRelease>
                 stream=$gateway/stream/{{broadcast.Id}}
                 until track=$(curl -sf $stream/manifest | grep -v '^#' | tail -n 1); do ((SECONDS < 120)); sleep 1; done
                 workers=$(kubectl get pods -l app.kubernetes.io/component=processing-worker -o name)
-                kubectl delete --wait=false $workers >&2
+                # Not deleted: on two cores, the start of their successors would starve the encoder.
+                kubectl scale deployment/video-processing-worker --replicas 0 >&2
+                trap 'kubectl scale deployment/video-processing-worker --replicas 2 >&2' EXIT
                 # Forty seconds more: twice as long as a pod takes to stop without draining.
                 segments() { curl -sf $stream/$track | grep -c EXTINF; }
                 enough=$(($(segments) + 20))
-                until (($(segments) >= enough)); do ((SECONDS < 300)); sleep 2; done
-                curl -sf $stream/$track | awk '/DISCONTINUITY$|ENDLIST/ { print; exit 1 }'
+                until (($(segments) >= enough)); do
+                  ((SECONDS < 300)); sleep 2
+                  curl -sf $stream/$track | awk '/DISCONTINUITY$|ENDLIST/ { print; exit 1 }'
+                done
                 kubectl get --ignore-not-found -o name $workers | xargs
                 """
             );
