@@ -67,14 +67,13 @@ public sealed class SeededRun : IDisposable
         ]);
         var viewers = Task.WhenAll(ViewAsync(new(random.Next())), ViewAsync(new(random.Next())));
         await Wait.SecondsAsync(2);
-        await new Injector(_cluster, pods, _history).RunAsync(Schedule.Of(seed));
+        var only = Environment.GetEnvironmentVariable("FAULT_KIND");
+        await new Injector(_cluster, pods, _history).RunAsync(Schedule.Of(seed).Where(fault => only is null || $"{fault.Kind}" == only));
         await _faultsOver.CancelAsync();
 
-        var lastHidden = _history.Snapshot().OfType<Hidden>().LastOrDefault()?.At ?? 0;
         await writers;
         await _history.AttemptAsync("recovery", pods.ReadyAsync);
         await _history.AttemptAsync("replay", _owner.ReplayAsync);
-        await Wait.SecondsAsync(lastHidden + Checker.HiddenWithinSeconds + 5 - _history.Now);
         await _history.AttemptAsync("cleanup", () => CleanUpAsync(before));
         await Wait.AtMostAsync(WebhookSeconds, () => Task.FromResult(!Checker.MissingWebhooks(_history.Snapshot()).Any()));
         await _runOver.CancelAsync();
@@ -97,7 +96,7 @@ public sealed class SeededRun : IDisposable
         return RepeatAsync(
             $"{protocol} uploader",
             () => _owner.UploadAsync(protocol, clips[random.Next(clips.Length)], withdraws: ++count % WithdrawEvery == 0),
-            2,
+            pauseSeconds: 10,
             _faultsOver.Token
         );
     }

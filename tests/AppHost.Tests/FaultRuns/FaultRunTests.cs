@@ -13,7 +13,7 @@ public sealed class FaultRunTests(ITestOutputHelper output)
     {
         var folder = Directory.CreateDirectory(Repository.PathOf("artifacts/faults")).FullName;
         await Cluster.RunAsync("cluster uninstall");
-        await Cluster.InstallAsync($"--values tests/FaultRun/values.yaml {Environment.GetEnvironmentVariable("FAULT_HELM_OPTIONS")}");
+        await Cluster.InstallAsync("--values tests/FaultRun/values.yaml");
         foreach (var seed in (Environment.GetEnvironmentVariable("FAULT_SEEDS") ?? "1,2,3,4,5").Split(',').Select(int.Parse))
         {
             var path = Path.Combine(folder, $"{seed}.jsonl");

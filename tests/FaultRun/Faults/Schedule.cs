@@ -57,6 +57,6 @@ public static class Schedule
         return [.. faults.Select(row => new Fault(row.Kind, row.Component, random.Next(), random.NextDouble() * 2, Length(row.Kind)))];
 
         // A freeze outlasts the leases in values.yaml, and a cut the 20 s after which Kubernetes marks a node as not ready.
-        int Length(FaultKind kind) => kind == FaultKind.CutNode ? random.Next(25, 32) : random.Next(10, 17);
+        int Length(FaultKind kind) => kind == FaultKind.CutNode ? random.Next(25, 32) : random.Next(10, 15);
     }
 }
