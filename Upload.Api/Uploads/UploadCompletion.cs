@@ -39,7 +39,7 @@ internal sealed partial class UploadCompletion(
         // S3's list decides: a replica can die between storing a part and writing its row.
         if (
             session is { IsOpen: true, S3UploadId: { } s3Upload }
-            && await objects.ListPartsAsync(ObjectKeys.Source(session.VideoId), s3Upload, ct) is { } stored
+            && await ListPartsAsync(session.VideoId, s3Upload, ct) is { } stored
         )
         {
             if (MissingOf(session, stored) is { } missing)
@@ -115,7 +115,7 @@ internal sealed partial class UploadCompletion(
         var key = ObjectKeys.Source(videoId);
         if (
             s3UploadId is not null
-            && await objects.ListPartsAsync(key, s3UploadId, ct) is { Count: > 0 } parts
+            && await ListPartsAsync(videoId, s3UploadId, ct) is { Count: > 0 } parts
             && parts.Sum(part => part.Bytes) == bytes
         )
         {
@@ -125,6 +125,9 @@ internal sealed partial class UploadCompletion(
         // After the parts, because an earlier request can turn them into the object at any moment. In the other order, neither is found.
         return await objects.SizeAsync(key, ct) == bytes;
     }
+
+    private Task<IReadOnlyList<UploadedPart>?> ListPartsAsync(Guid videoId, string s3UploadId, CancellationToken ct) =>
+        objects.ListPartsAsync(ObjectKeys.Source(videoId), s3UploadId, number => sessions.ETagOfPartAsync(videoId, number, ct), ct);
 
     /// <returns>A text about the missing parts, or <see langword="null"/> if all parts are stored.</returns>
     private static string? MissingOf(UploadSession session, IReadOnlyList<UploadedPart> stored)

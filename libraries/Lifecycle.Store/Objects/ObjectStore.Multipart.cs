@@ -112,9 +112,20 @@ public sealed partial class ObjectStore
     }
 
     /// <returns>Null if there is no such upload.</returns>
-    public async Task<IReadOnlyList<UploadedPart>?> ListPartsAsync(string key, string uploadId, CancellationToken ct)
+    public Task<IReadOnlyList<UploadedPart>?> ListPartsAsync(string key, string uploadId, CancellationToken ct) =>
+        ListPartsAsync(key, uploadId, _ => Task.FromResult<string?>(null), ct);
+
+    /// <summary>SeaweedFS also lists replaced parts, in any order and with whole seconds. A part that is in doubt is left out.</summary>
+    /// <param name="acknowledged">Returns the ETag that was acknowledged last for a part's number, if it is known.</param>
+    /// <returns>Null if there is no such upload.</returns>
+    public async Task<IReadOnlyList<UploadedPart>?> ListPartsAsync(
+        string key,
+        string uploadId,
+        Func<int, Task<string?>> acknowledged,
+        CancellationToken ct
+    )
     {
-        List<UploadedPart> parts = [];
+        List<PartDetail> parts = [];
         ListPartsRequest request = new()
         {
             BucketName = bucket.Name,
@@ -127,7 +138,7 @@ public sealed partial class ObjectStore
             do
             {
                 page = await s3.ListPartsAsync(request, ct);
-                parts.AddRange((page.Parts ?? []).Select(part => new UploadedPart(part.PartNumber ?? 0, part.ETag, part.Size ?? 0)));
+                parts.AddRange(page.Parts ?? []);
                 request.PartNumberMarker = page.NextPartNumberMarker?.ToString();
             } while (page.IsTruncated == true);
         }
@@ -136,7 +147,21 @@ public sealed partial class ObjectStore
             return null;
         }
 
-        return parts;
+        List<UploadedPart> current = [];
+        foreach (var versions in parts.GroupBy(part => part.PartNumber ?? 0))
+        {
+            var last = versions.Max(part => part.LastModified);
+            var newest = versions.Where(part => part.LastModified == last).DistinctBy(part => part.ETag).ToList();
+            if (newest.Count > 1)
+            {
+                var etag = await acknowledged(versions.Key);
+                newest.RemoveAll(part => part.ETag.Trim('"') != etag);
+            }
+
+            current.AddRange(newest.Select(part => new UploadedPart(versions.Key, part.ETag, part.Size ?? 0)));
+        }
+
+        return current;
     }
 
     /// <summary>A missing upload is ignored.</summary>

@@ -130,6 +130,13 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
             ct
         );
 
+    public Task<string?> ETagOfPartAsync(Guid videoId, int number, CancellationToken ct) =>
+        database.Source.ScalarAsync<string>(
+            "select p.etag from upload_parts p join upload_sessions s on s.id = p.session_id where s.video_id = $1 and p.number = $2",
+            [videoId, number],
+            ct
+        );
+
     /// <summary>Records a stored part. A later part with the same number replaces it.</summary>
     /// <returns>Null if the session is no longer open.</returns>
     public Task<SessionPart?> NotePartAsync(Guid id, int number, long bytes, string etag, CancellationToken ct) =>
