@@ -8,12 +8,12 @@ internal static class GatewaySettings
     /// <summary>Passes section <c>Gateway</c> on. In a deployment, Servers/nginx-image/settings.sh also reads it by itself.</summary>
     public static IResourceBuilder<ContainerResource> WithGatewaySettings(this IResourceBuilder<ContainerResource> gateway)
     {
-        var settings = gateway.ApplicationBuilder.Configuration.GetSection("Gateway");
-        var rate = settings.GetValue("RequestsPerSecond", DefaultRequestsPerSecond);
+        var settings = gateway.ApplicationBuilder.Configuration;
+        var rate = settings.GetValue("Gateway:RequestsPerSecond", DefaultRequestsPerSecond);
         gateway.WithEnvironment("GATEWAY_RATE", rate.ToString()).WithEnvironment("GATEWAY_BURST", (10 * rate).ToString());
         foreach (var name in (string[])["RequestsPerSecond", "TrustedProxies", "RoutesByHost"])
         {
-            if (settings[name] is { } value)
+            if (settings[$"Gateway:{name}"] is { } value)
             {
                 gateway.WithEnvironment($"Gateway__{name}", value);
             }

@@ -61,7 +61,7 @@ public sealed class AccountOptions : IValidatableObject
 
     public bool HasDomains => EmailDomains.Length > 0;
 
-    public IEnumerable<string> Domains => EmailDomains.Split(',', StringSplitOptions.RemoveEmptyEntries).Select(domain => domain.Trim());
+    public string[] ListDomains() => EmailDomains.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
     /// <summary>Whether any stranger can create an account.</summary>
     public bool IsOpenToAll => Registration == RegistrationMode.Open && PasswordLogin && !HasDomains;

@@ -4,10 +4,10 @@ namespace Lifecycle.Store.Usage;
 
 /// <param name="Live">Segments and recorded input of broadcasts, until their cleanup.</param>
 /// <param name="Deleted">The part of the total that belongs to deleted videos.</param>
-public sealed record StoredBytes(long Source, long Renditions, long Outputs, long Live, long Total, long Deleted);
+public sealed record UsedBytes(long Source, long Renditions, long Outputs, long Live, long Total, long Deleted);
 
 /// <param name="Quota">Bytes; 0: no quota.</param>
-public sealed record AccountUsage(Guid Id, string Email, StoredBytes Bytes, long Quota, bool HasOwnQuota);
+public sealed record AccountUsage(Guid Id, string Email, UsedBytes Bytes, long Quota, bool HasOwnQuota);
 
 /// <summary>Reads what <see cref="UsageMeter"/> has measured, and keeps the storage quotas.</summary>
 public sealed class UsageStore(LifecycleDatabase database)
@@ -32,7 +32,7 @@ public sealed class UsageStore(LifecycleDatabase database)
     private const string DefaultQuota = $"(select bytes from storage_quotas where owner_id = {StorageQuotas.NoOwner})";
 
     /// <param name="ownerId">Null for everything, including videos without an account.</param>
-    public Task<(StoredBytes Bytes, long DefaultQuota)> TotalAsync(Guid? ownerId, CancellationToken ct) =>
+    public Task<(UsedBytes Bytes, long DefaultQuota)> TotalAsync(Guid? ownerId, CancellationToken ct) =>
         database.Source.FirstAsync(
             $"select {Sums}, {DefaultQuota} from {Parts}",
             [ownerId],
@@ -89,7 +89,7 @@ public sealed class UsageStore(LifecycleDatabase database)
         return true;
     }
 
-    private static StoredBytes Map(NpgsqlDataReader row) =>
+    private static UsedBytes Map(NpgsqlDataReader row) =>
         new(
             row.GetNullable<long>(0),
             row.GetNullable<long>(1),

@@ -86,7 +86,7 @@ internal static class AccountRoutes
         PlainJson.Answer(
             new SignInOptionsBody(
                 accounts.Value.Registration.ToString().ToLowerInvariant(),
-                [.. accounts.Value.Domains],
+                accounts.Value.ListDomains(),
                 accounts.Value.PasswordLogin,
                 mail.Value.IsEnabled,
                 !oidc.Value.IsEnabled ? null

@@ -22,8 +22,8 @@ internal static class AddressRules
     /// <returns>The refusal, or <see langword="null"/> if the address is allowed.</returns>
     public static ProblemResult? Refuse(this AccountOptions options, string? email, bool isAdmin = false) =>
         !IsAddress(email) ? NoAddress
-        : options.HasDomains && !IsInDomains(email, options.Domains)
-            ? Problems.RegistrationClosed.ToResult($"Only addresses at {string.Join(", ", options.Domains)} are allowed.")
+        : options.HasDomains && !IsInDomains(email, options.ListDomains())
+            ? Problems.RegistrationClosed.ToResult($"Only addresses at {string.Join(", ", options.ListDomains())} are allowed.")
         : !isAdmin && email.Equals(options.AdminEmail, StringComparison.OrdinalIgnoreCase) ? Problems.EmailTaken.ToResult()
         : null;
 

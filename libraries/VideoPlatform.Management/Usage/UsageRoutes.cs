@@ -9,7 +9,7 @@ namespace VideoPlatform.Management.Usage;
 /// <param name="Measuring">Whether the figures are still incomplete, as after an upgrade.</param>
 /// <param name="Accounts">The largest first.</param>
 /// <param name="Next">The value of `after` for the next page; absent on the last page.</param>
-public sealed record UsageBody(StoredBytes Bytes, long DefaultQuota, bool Measuring, IReadOnlyList<AccountUsage> Accounts, string? Next);
+public sealed record UsageBody(UsedBytes Bytes, long DefaultQuota, bool Measuring, IReadOnlyList<AccountUsage> Accounts, string? Next);
 
 /// <param name="Bytes">0: no quota. Null gives an account the default.</param>
 [StrictBody]

@@ -62,12 +62,12 @@ public sealed partial class ModerationTests
 
         async Task CheckAsync(long source, long renditions, long outputs, long deleted)
         {
-            StoredBytes expected = new(source, renditions, outputs, 0, source + renditions + outputs, deleted);
+            UsedBytes expected = new(source, renditions, outputs, 0, source + renditions + outputs, deleted);
             await Poll.UntilAsync(
                 async () =>
                 {
                     await _host.Get<UsageMeter>().PassAsync(Ct);
-                    return (await SendAsync(_owner, "GET usage")).GetProperty("bytes").Deserialize<StoredBytes>(JsonSerializerOptions.Web);
+                    return (await SendAsync(_owner, "GET usage")).GetProperty("bytes").Deserialize<UsedBytes>(JsonSerializerOptions.Web);
                 },
                 bytes => bytes == expected,
                 Timely.Within(30),
