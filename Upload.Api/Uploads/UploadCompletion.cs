@@ -37,10 +37,7 @@ internal sealed partial class UploadCompletion(
     public async Task<ProblemResult?> CompleteAsync(UploadSession session, CancellationToken ct)
     {
         // S3's list decides: a replica can die between storing a part and writing its row.
-        if (
-            session is { IsOpen: true, S3UploadId: { } s3Upload }
-            && await ListPartsAsync(session.VideoId, s3Upload, ct) is { } stored
-        )
+        if (session is { IsOpen: true, S3UploadId: { } s3Upload } && await ListPartsAsync(session.VideoId, s3Upload, ct) is { } stored)
         {
             if (MissingOf(session, stored) is { } missing)
             {

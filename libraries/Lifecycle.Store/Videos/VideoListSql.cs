@@ -31,6 +31,9 @@ internal sealed class VideoListSql
     /// <summary>Matches that are ranked by relevance: the newest.</summary>
     public const int MaxRanked = 1000;
 
+    /// <summary>Fixes the join order. Before it has statistics, Postgres can otherwise repeat the whole search for each video.</summary>
+    private const string VideoOfMatch = "join lateral (select id, state, created_at from videos where id = s.video_id offset 0) v on true";
+
     private readonly List<object?> _parameters = [];
     private readonly VideoFilter _filter;
     private readonly string _query;
@@ -93,35 +96,25 @@ internal sealed class VideoListSql
     public string Page(VideoPosition? after, int most, WordLookup lookup)
     {
         var isIndexed = lookup != WordLookup.NextVideos;
+        var join = IsNarrowed ? "join videos v on v.id = s.video_id" : VideoOfMatch;
+        var id = _filter.UsesWords || Column is not null ? "s.video_id" : "v.id";
         var (source, key, matches) = (_filter.UsesWords, _filter.Order) switch
         {
-            (true, VideoOrder.Relevance) => (
-                $"({Ranked(isIndexed ? Indexed() : Next(null, Window))}) s join videos v on v.id = s.video_id",
-                Key,
-                "s.matches"
-            ),
+            (true, VideoOrder.Relevance) => ($"({Ranked(isIndexed ? Indexed() : Next(null, Window))}) s {VideoOfMatch}", Key, "s.matches"),
             (true, _) when lookup == WordLookup.FewInIndex && !IsNarrowed => (
-                $"({Sorted(after, most)}) s join videos v on v.id = s.video_id",
+                $"({Sorted(after, most)}) s {VideoOfMatch}",
                 Key,
                 "s.matches"
             ),
-            (true, _) => (
-                $"({(isIndexed ? Indexed() : Next(after, Window))}) s join videos v on v.id = s.video_id and s.words @@ {Words}",
-                Key,
-                "0::bigint"
-            ),
+            (true, _) => ($"({(isIndexed ? Indexed() : Next(after, Window))}) s {join} and s.words @@ {Words}", Key, "0::bigint"),
             (_, VideoOrder.Newest or VideoOrder.Oldest) => ("videos v", Key, "0::bigint"),
             _ => ($"video_order s join videos v on v.id = s.video_id and {OwnerOf("s")}", Key, "0::bigint"),
         };
         return $"""
             with page as materialized (
                 select chosen.*, row_number() over () as place from (
-                    select v.id, {key} as key, {matches} as matches from {source} where {Conditions()} and {After(
-                after,
-                "s",
-                Column is null ? "v.id" : "s.video_id"
-            )}
-                    order by {Order("s", "v.id")} limit {most}) chosen)
+                    select v.id, {key} as key, {matches} as matches from {source} where {Conditions()} and {After(after, "s", id)}
+                    order by {Order("s", id)} limit {most}) chosen)
             select {VideoStore.Columns}, page.key, page.matches {VideoStore.Tables} join page on page.id = v.id order by page.place
             """;
     }
