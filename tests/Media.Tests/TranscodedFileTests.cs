@@ -85,6 +85,8 @@ public sealed class TranscodedFileTests
         Assert.Equal(["output.m3u8", "output.m4s"], muxed.Files.Select(file => file.Name));
         var frames = await Tool.ProbeAsync(["-i", Path.Combine(folder, "output.m3u8")], "v:0", "packet=pts_time");
         Assert.Equal(plan.Video!.Frames, frames.Count);
+        var times = frames.Select(Seconds).Order().ToList();
+        Assert.All(times.Zip(times.Skip(1)), pair => Assert.InRange(pair.Second - pair.First, 0.033, 0.034));
         var playlist = await File.ReadAllTextAsync(Path.Combine(folder, "output.m3u8"), Ct);
         Assert.Equal(plan.Video.Segments.Count, playlist.Split("#EXTINF").Length - 1);
         Assert.Contains("#EXT-X-BYTERANGE", playlist, StringComparison.Ordinal);

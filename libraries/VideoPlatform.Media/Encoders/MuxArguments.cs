@@ -93,6 +93,9 @@ internal static class MuxArguments
                 "vod",
                 "-hls_segment_type",
                 "fmp4",
+                // To fit a segment index, the muxer would move each key frame to where it thinks that the segment before ends.
+                "-hls_segment_options",
+                "movflags=+skip_sidx",
                 "-hls_flags",
                 "single_file",
                 "-hls_base_url",
