@@ -8,6 +8,23 @@ namespace Media.Tests;
 public sealed class PlanningTests
 {
     [Theory]
+    [InlineData(new[] { 0, 1, 30, 3, 2, 4, 32, 31 }, 0)] // the frame after a still, stored early
+    [InlineData(new[] { 0, 1, 30, 2, 32, 31 }, 0)] // the frame before a still, stored late
+    [InlineData(new[] { 0, 1, 3600, 3, 4 }, 1)]
+    [InlineData(new[] { 30, 31, 0, 33, 34 }, 1)]
+    [InlineData(new[] { 0, 1, 3600, 3, 4, 3605, 6 }, 2)]
+    public void A_far_time_is_wrong_unless_reordering_explains_it(int[] seconds, int strays)
+    {
+        var times = new StreamTimes(new(1, 1), seconds.Length);
+        foreach (var time in seconds)
+        {
+            times.Add(time, 1, keep: true);
+        }
+        times.Complete();
+        Assert.Equal((strays, seconds.Length - strays), (times.Strays, times.Count));
+    }
+
+    [Theory]
     [InlineData(3840, 2160, "2160p 1440p 1080p 720p 480p 360p 240p")]
     [InlineData(1920, 1080, "1080p 720p 480p 360p 240p")]
     [InlineData(1080, 1920, "1080p 720p 480p 360p 240p")]

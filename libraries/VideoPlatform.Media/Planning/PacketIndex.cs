@@ -123,13 +123,16 @@ internal sealed record SourceIndex(FrameTimes? Frames, IReadOnlyDictionary<int, 
 /// <summary>The times of one stream, in source time in ticks of 1/90000 s.</summary>
 internal sealed class StreamTimes(TimeBase timeBase, int maxKept)
 {
-    /// <summary>A single packet that is this far from its neighbours has a wrong time.</summary>
+    /// <summary>A single packet that is this far from its neighbours has a wrong time, unless reordering explains it.</summary>
     private const long StrayTicks = 10 * VideoPlan.Timescale;
+
+    /// <summary>Packets this many places apart are in presentation order: encoders write at most 16 B-frames in a row.</summary>
+    private const int ReorderReach = 17;
 
     private readonly List<long> _starts = [];
     private readonly List<long> _durations = [];
-    private long? _before;
-    private (long Start, long Duration, bool Keep)? _held;
+    private readonly List<long> _before = [];
+    private readonly List<(long Start, long Duration, bool Keep)> _held = [];
 
     public TimeBase Base => timeBase;
 
@@ -164,22 +167,45 @@ internal sealed class StreamTimes(TimeBase timeBase, int maxKept)
     {
         var start = timeBase.ToTicks(time);
         var length = duration > 0 ? timeBase.ToTicks(duration) : 0;
-        if (_held is { } held && _before is { } before && IsFar(held.Start, before) && IsFar(held.Start, start) && !IsFar(before, start))
+        _held.Add((start, length, keep));
+        if (_held.Count > ReorderReach)
         {
-            (Strays, _held) = (Strays + 1, null);
+            Release();
         }
-        Complete();
-        _held = (start, length, keep);
     }
 
-    /// <summary>Adds the packet that was held back. Call this after the last packet.</summary>
+    /// <summary>Adds the packets that were held back. Call this after the last packet.</summary>
     public void Complete()
     {
-        if (_held is not var (start, length, keep))
+        while (_held.Count > 0)
         {
+            Release();
+        }
+    }
+
+    /// <summary>B-frames around a long still are far from their neighbours too, but in order with the packets further away.</summary>
+    private bool IsStray(long start) =>
+        _before is [.., var previous]
+        && _held is [var next, ..]
+        && IsFar(start, previous)
+        && IsFar(start, next.Start)
+        && !IsFar(previous, next.Start)
+        && (start > previous ? start >= _held[^1].Start : start <= _before[0]);
+
+    private void Release()
+    {
+        var (start, length, keep) = _held[0];
+        _held.RemoveAt(0);
+        if (IsStray(start))
+        {
+            Strays++;
             return;
         }
-        (_before, _held) = (start, null);
+        if (_before.Count == ReorderReach)
+        {
+            _before.RemoveAt(0);
+        }
+        _before.Add(start);
         Count++;
         Start = Math.Min(Start, start);
         End = Math.Max(End, start + length);
