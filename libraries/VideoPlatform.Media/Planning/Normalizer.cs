@@ -127,6 +127,8 @@ internal sealed class Normalizer(FfmpegRunner ffmpeg, MediaSettings settings)
             .. FfmpegArguments.Input(probe.Demuxer),
             .. scan.HasLongGap ? _trustsTimes : [],
             .. header.IsRetimed ? (string[])["-copyts", "-ignore_editlist", "1"] : [],
+            // ffmpeg 9 predicts times with the first sample rate, and takes each error for a clock change.
+            .. scan is { ChangesSampleRate: true, IsContinuous: true } ? (string[])["-copyts", "-start_at_zero"] : [],
             // With nofillin, frames without a time get theirs from the decoder, which knows their sample rate.
             .. lacksTimes ? [] : (string[])["-fflags", scan.ChangesSampleRate ? "+genpts+nofillin" : "+genpts"],
             "-i",

@@ -11,13 +11,17 @@ namespace VideoPlatform.Media.Planning;
 /// Whether an AAC track does. Most of its frames have no time, and ffmpeg computes theirs with the first rate. The errors would be
 /// corrected like gaps, with clicks and a wrong pitch.
 /// </param>
-internal sealed record TransportStreamScan(bool HasLongGap = false, bool ChangesSampleRate = false)
+/// <param name="IsContinuous">Whether no track has a jump in its times that ffmpeg must close.</param>
+internal sealed record TransportStreamScan(bool HasLongGap = false, bool ChangesSampleRate = false, bool IsContinuous = false)
 {
     private const int BlockPackets = 16_384;
     private const long Second = VideoPlan.Timescale;
 
     /// <summary>ffmpeg's own limit (<c>-dts_delta_threshold</c>).</summary>
     private const long MaxKnownGap = 10 * Second;
+
+    /// <summary>ffmpeg takes a longer step back for a clock change. No option sets this.</summary>
+    private const long MaxStepBack = Second / 10;
 
     /// <summary>A gap is a pause if another track has advanced this far in the meantime. Otherwise the clock has changed.</summary>
     private const long GoneOn = 5 * Second;
@@ -32,7 +36,7 @@ internal sealed record TransportStreamScan(bool HasLongGap = false, bool Changes
         }
         Dictionary<int, long> last = [];
         HashSet<(int Track, int Rate)> rates = [];
-        var (hasLongGap, changesClock) = (false, false);
+        var (hasLongGap, changesClock, stepsBack) = (false, false, false);
         var block = new byte[stride * BlockPackets];
         for (int read; (read = await file.ReadAtLeastAsync(block, block.Length, throwOnEndOfStream: false, ct)) > 0; )
         {
@@ -54,13 +58,18 @@ internal sealed record TransportStreamScan(bool HasLongGap = false, bool Changes
                         || step < -Second
                         || (step > MaxKnownGap && !last.Any(other => other.Key != track && other.Value - before > GoneOn));
                     hasLongGap |= step > MaxKnownGap;
+                    stepsBack |= step < -MaxStepBack;
                 }
 
                 last[track] = time;
             }
         }
 
-        return new(hasLongGap && !changesClock, rates.CountBy(each => each.Track).Any(track => track.Value > 1));
+        return new(
+            hasLongGap && !changesClock,
+            rates.CountBy(each => each.Track).Any(track => track.Value > 1),
+            !changesClock && !stepsBack
+        );
     }
 
     /// <returns>188, or 192 if each packet has a time before it (Blu-ray, AVCHD), or 0 if the file is neither.</returns>
