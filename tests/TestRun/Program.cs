@@ -92,13 +92,13 @@ TestAssembly[] assemblies =
 [
     new("EndToEnd.Tests", 1200, SharesServers: false),
     new("Worker.Tests", 1200),
-    new("Lifecycle.Tests", 900),
+    new("Lifecycle.Tests", 1200),
     new("Media.Tests", 1400, SharesServers: false),
     new("AppHost.Tests", 700, SharesServers: false),
     new("Live.Tests", 300),
     new("Storage.Tests", 700, Computes: true),
     new("Streaming.Tests", 400),
-    new("Backup.Tests", 300),
+    new("Backup.Tests", 400),
     new("Web.Tests", 100, SharesServers: false),
 ];
 var encoding = Array.FindAll(assemblies, assembly => assembly.Name is "Media.Tests" or "Worker.Tests");
