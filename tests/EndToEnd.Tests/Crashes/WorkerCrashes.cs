@@ -9,7 +9,7 @@ public sealed class WorkerCrashes(Platform platform)
 {
     private static readonly TimeSpan _within = TimeSpan.FromMinutes(3);
 
-    /// <summary>Covers the lease, a pass of task recovery, and the next claim.</summary>
+    /// <summary>Covers the lease, a pass of task recovery, and the next claim, if another worker is running.</summary>
     private static readonly TimeSpan _runsAgainWithin = TimeSpan.FromSeconds(45);
 
     [Fact]
@@ -41,7 +41,8 @@ public sealed class WorkerCrashes(Platform platform)
         }
 
         await new CrashChecks(platform).CheckAsync(source, videos);
-        await CheckRepeatsAsync(videos, points.Length - 2);
+        // Both workers can be dead at once. The wait then includes the start of a process, which has no bound.
+        Assert.InRange((await RepeatDelaysAsync(videos)).Count, points.Length - 2, int.MaxValue);
         await platform.HealthyAsync();
     }
 
@@ -60,7 +61,7 @@ public sealed class WorkerCrashes(Platform platform)
         {
             await platform.EndsAsync(video, "READY");
             // The worker was stopped in this task, not in another one.
-            Assert.Equal(1, await platform.Store.ScalarAsync<long>(ExpiredRuns, video));
+            Assert.InRange(Assert.Single(await RepeatDelaysAsync([video])), TimeSpan.Zero, _runsAgainWithin);
         }
         finally
         {
@@ -79,24 +80,16 @@ public sealed class WorkerCrashes(Platform platform)
         Assert.False(Process.GetProcessById(zombie).HasExited); // it keeps running
     }
 
-    /// <summary>Checks that every killed run was soon followed by another.</summary>
-    private async Task CheckRepeatsAsync(Guid[] videos, int atLeast)
-    {
-        var repeats = await platform.Store.QueryAsync(
+    /// <summary>Returns the time from the start of each run that lost its lease to the next run, which must exist.</summary>
+    private async Task<IReadOnlyList<TimeSpan>> RepeatDelaysAsync(Guid[] videos) =>
+        await platform.Store.QueryAsync(
             """
-            select t.kind,
-                (select min(n.started_at) from task_runs n where n.task_id = r.task_id and n.lease_token > r.lease_token) - r.started_at
+            select (select min(n.started_at) from task_runs n where n.task_id = r.task_id and n.lease_token > r.lease_token) - r.started_at
             from task_runs r join tasks t on t.id = r.task_id where t.video_id = any($1) and r.outcome = 'LeaseExpired'
             """,
-            row => (Task: row.GetString(0), After: row.GetFieldValue<TimeSpan>(1)),
+            row => row.GetFieldValue<TimeSpan>(0),
             videos
         );
-        Assert.True(repeats.Count >= atLeast, $"{repeats.Count} runs were cut short");
-        Assert.All(repeats, repeat => Assert.True(repeat.After < _runsAgainWithin, $"{repeat.Task}: after {repeat.After}"));
-    }
-
-    private const string ExpiredRuns =
-        "select count(*) from task_runs r join tasks t on t.id = r.task_id where t.video_id = $1 and r.outcome = 'LeaseExpired'";
 
     private static bool SaysThatItsLeaseWasLost(string told) =>
         told.Contains("the lease was lost", StringComparison.Ordinal) || told.Contains("LeaseLost", StringComparison.Ordinal);
