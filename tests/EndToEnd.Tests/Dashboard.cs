@@ -17,7 +17,7 @@ public sealed class Dashboard(Platform platform)
     }
 
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task The_sample_video_s_link_plays()
     {
         var result = await platform.CommandAsync("gateway", "load-sample");
@@ -26,7 +26,7 @@ public sealed class Dashboard(Platform platform)
     }
 
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task A_drained_worker_says_when_it_can_be_stopped()
     {
         await Pool.IdleAsync(platform);

@@ -127,6 +127,7 @@ public sealed class EarlyPlaybackTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Sound_is_offered_while_it_is_encoded_and_again_if_it_was_not_taken()
     {
         var source = await Sources.MakeAsync("sound", "m4a", [.. Sources.Inputs(Sources.Sine(120)), "-c:a", "aac"]);

@@ -433,7 +433,7 @@ public sealed class RealWorldFileTests
 
     /// <summary>A camera fails for a while during a broadcast. The sound continues.</summary>
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task Pictures_that_come_back_after_a_long_time_are_shown_where_they_were()
     {
         List<byte> whole = [];
@@ -488,7 +488,7 @@ public sealed class RealWorldFileTests
     }
 
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task A_hole_longer_than_a_task_is_covered_and_named()
     {
         var source = await Sources.MakeAsync(

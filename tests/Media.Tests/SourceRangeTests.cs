@@ -19,7 +19,7 @@ public sealed class SourceRangeTests
     [InlineData("-i SOURCE -c copy -use_editlist 0")]
     [InlineData("-i SOURCE -c copy -movflags +negative_cts_offsets")]
     [InlineData("-i SOURCE -an -vf select=mod(n\\,7) -fps_mode vfr -c:v libx264 -preset superfast -crf 1 -g 43")]
-    [InlineData($"-i SOURCE -an {Hevc}")]
+    [InlineData($"-i SOURCE -an {Hevc}", Traits = ["Category", "Long"])]
     public async Task A_chunk_has_the_same_bytes_from_its_own_range(string arguments)
     {
         var path = await MakeAsync(arguments);
@@ -30,7 +30,7 @@ public sealed class SourceRangeTests
 
     [Theory]
     [InlineData("-i SOURCE -c copy")]
-    [InlineData($"-i SOURCE -an {Hevc}")]
+    [InlineData($"-i SOURCE -an {Hevc}", Traits = ["Category", "Long"])]
     public async Task A_chunk_whose_range_begins_too_late_is_repeated_with_the_whole_source(string arguments)
     {
         var path = await MakeAsync(arguments);

@@ -28,7 +28,7 @@ public sealed class TranscodedFileTests
     [InlineData("libx265", "mkv", "25", Traits = ["Category", "Long"])]
     [InlineData("libx265", "hls", "25", Traits = ["Category", "Long"])]
     [InlineData("libvpx-vp9", "webm", "29.97", Traits = ["Category", "Long"])]
-    [InlineData("libvpx-vp9", "webm", "no-audio", Traits = ["Category", "Thorough"])]
+    [InlineData("libvpx-vp9", "webm", "no-audio", Traits = ["Category", "Long"])]
     [InlineData("libvpx-vp9", "webm", "two-tracks", Traits = ["Category", "Long"])]
     [InlineData("libvpx-vp9", "mp4", "25", Traits = ["Category", "Long"])]
     [InlineData("libvpx-vp9", "hls", "25", Traits = ["Category", "Long"])]

@@ -54,7 +54,7 @@ public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
     }
 
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task HEVC_in_enhanced_RTMP_is_shown_and_recorded()
     {
         var source = await LiveSources.HevcAsync(7);

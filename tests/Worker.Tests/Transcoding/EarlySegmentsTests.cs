@@ -14,7 +14,7 @@ public sealed class EarlySegmentsTests(Servers servers)
     private static readonly (string, string)[] _settings = [("Leases:Seconds", "5"), ("Worker:Preset", "superfast")];
 
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task What_a_killed_task_has_published_is_in_the_finished_version()
     {
         await using var store = await servers.CreateStoreAsync(Ct);

@@ -7,7 +7,7 @@ namespace Worker.Tests.Transcoding;
 public sealed class LargeSourceTests(Servers servers)
 {
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task A_source_that_was_planned_from_its_index_becomes_READY_and_gets_its_digest()
     {
         const string Filled = "-b:v 4M -maxrate 4M -bufsize 1M -x264-params nal-hrd=vbr:filler=1";
