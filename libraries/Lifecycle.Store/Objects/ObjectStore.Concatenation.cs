@@ -36,10 +36,10 @@ public sealed partial class ObjectStore
     }
 
     /// <returns>The ranges of each part.</returns>
-    private static List<List<SourceRange>> SplitEqually(IReadOnlyList<ListedObject> sources)
+    private static List<List<ObjectRange>> SplitEqually(IReadOnlyList<ListedObject> sources)
     {
         var partBytes = PartBytesOf(sources.Sum(source => source.Bytes), 8 << 20);
-        List<List<SourceRange>> parts = [];
+        List<List<ObjectRange>> parts = [];
         var room = 0;
         foreach (var source in sources)
         {
@@ -61,7 +61,7 @@ public sealed partial class ObjectStore
         return parts;
     }
 
-    private async Task<bool> TryCopyPartAsync(string key, string uploadId, int number, SourceRange range, CancellationToken ct)
+    private async Task<bool> TryCopyPartAsync(string key, string uploadId, int number, ObjectRange range, CancellationToken ct)
     {
         if (!CopiesParts)
         {
@@ -93,7 +93,7 @@ public sealed partial class ObjectStore
         }
     }
 
-    private async ValueTask RelayPartAsync(string key, string uploadId, int number, List<SourceRange> ranges, CancellationToken ct)
+    private async ValueTask RelayPartAsync(string key, string uploadId, int number, List<ObjectRange> ranges, CancellationToken ct)
     {
         var bytes = ranges.Sum(range => range.Bytes);
         var buffer = ArrayPool<byte>.Shared.Rent(bytes);
@@ -114,7 +114,7 @@ public sealed partial class ObjectStore
         ArrayPool<byte>.Shared.Return(buffer); // not after a failure, when a request may still read it
     }
 
-    private readonly record struct SourceRange(string Key, long From, int Bytes)
+    private readonly record struct ObjectRange(string Key, long From, int Bytes)
     {
         public long Last => From + Bytes - 1;
     }

@@ -1,0 +1,19 @@
+namespace Lifecycle.Contracts.Media;
+
+/// <summary>The part of its source that a version shows. Source time is the position in the untrimmed video, in seconds.</summary>
+/// <param name="End">Exclusive, or <see langword="null"/> for the end of the source.</param>
+public readonly record struct SourceRange(double Start, double? End)
+{
+    public static SourceRange Whole => default;
+
+    /// <summary>Converts a position in the version to source time.</summary>
+    public double ToSource(double seconds) => seconds + Start;
+
+    /// <summary>Converts an interval in source time to positions in the version, and cuts off what is outside.</summary>
+    /// <returns><see langword="null"/> if the version shows nothing of it.</returns>
+    public (double Start, double End)? Clip(double start, double end)
+    {
+        var (from, to) = (Math.Max(start, Start), Math.Min(end, End ?? double.PositiveInfinity));
+        return from < to ? (from - Start, to - Start) : null;
+    }
+}

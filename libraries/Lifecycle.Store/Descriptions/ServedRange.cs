@@ -1,0 +1,21 @@
+using Lifecycle.Contracts.Media;
+
+namespace Lifecycle.Store.Descriptions;
+
+/// <summary>Reads the <see cref="SourceRange"/> of versions.</summary>
+public static class ServedRange
+{
+    /// <summary>SQL: the two columns that <see cref="Read"/> reads, of the version <c>p</c>, which can be missing.</summary>
+    internal const string Columns = "coalesce(p.range_start, 0), p.range_end";
+
+    internal static SourceRange Read(NpgsqlDataReader row, int first) => new(row.GetDouble(first), row.GetNullable<double?>(first + 1));
+
+    /// <returns>The range of the served version, or the whole source if there is none yet.</returns>
+    public static Task<SourceRange> RangeOfAsync(this LifecycleTransaction transaction, LockedVideo video, CancellationToken ct) =>
+        transaction.Connection.FirstAsync(
+            $"select {Columns} from video_versions p where p.video_id = $1 and p.version = $2",
+            [video.Id, video.Version],
+            row => Read(row, 0),
+            ct
+        );
+}
