@@ -43,7 +43,7 @@ public sealed class SourceDigest(SourceDigests digests, TimeProvider time)
         }
     }
 
-    private async Task HashRangeAsync(ClaimedTask task, SourceFile source, SourceRange range, Task encoding, CancellationToken ct)
+    private async Task HashRangeAsync(ClaimedTask task, SourceFile source, ChunkExtent range, Task encoding, CancellationToken ct)
     {
         if (!await digests.IsMissingAsync(task.VideoId, ct))
         {

@@ -1,7 +1,7 @@
 namespace VideoPlatform.Media;
 
 /// <summary>Positions in a source, without the end.</summary>
-public sealed record SourceRange(long Start, long End);
+public sealed record ChunkExtent(long Start, long End);
 
 /// <param name="SegmentEnds">For each segment, the position up to which the source is read for its video and audio.</param>
 /// <param name="MediaEnd">The position after the media data. The index can follow there.</param>
@@ -11,7 +11,7 @@ public sealed record SourceLayout(IReadOnlyList<long> SegmentEnds, long MediaEnd
     public long ProbedBytes { get; init; }
 
     /// <summary>The frames that each chunk reads. <see langword="null"/> in plans of earlier releases.</summary>
-    public IReadOnlyList<SourceRange>? Chunks { get; init; }
+    public IReadOnlyList<ChunkExtent>? Chunks { get; init; }
 
     /// <summary>Returns the bytes that are needed to encode the first <paramref name="segments"/> segments.</summary>
     public IEnumerable<(long Start, long End)> RangesOf(int segments) => [(0, SegmentEnds[segments - 1]), (MediaEnd, long.MaxValue)];

@@ -12,12 +12,12 @@ internal static class ChunkRanges
     private const int ReadAhead = 48;
 
     /// <param name="startSeconds">The container's start time, from which seek positions count.</param>
-    public static IReadOnlyList<SourceRange> Of(SampleTable video, MediaPlan plan, double startSeconds)
+    public static IReadOnlyList<ChunkExtent> Of(SampleTable video, MediaPlan plan, double startSeconds)
     {
         var earliest = EarliestFrom(video);
         var keys = Array.ConvertAll(video.SyncSamples, video.SecondsOf);
         var tolerance = SeeksExactly(video) ? 0 : Mp4Index.SeekToleranceSeconds;
-        return [.. plan.Chunks.Select(chunk => new SourceRange(StartOf(chunk), EndOf(chunk)))];
+        return [.. plan.Chunks.Select(chunk => new ChunkExtent(StartOf(chunk), EndOf(chunk)))];
 
         long StartOf(ChunkPlan chunk) =>
             chunk is { FirstSegment: > 0, SeekSeconds: { } seek }

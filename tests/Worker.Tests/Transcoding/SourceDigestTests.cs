@@ -70,6 +70,6 @@ public sealed class SourceDigestTests(Servers servers)
             DurationSeconds = 0,
             Audio = [],
             Chunks = [.. Enumerable.Range(0, 4).Select(i => new ChunkPlan(i, i, 1, null, null, 1, 1, [], null))],
-            Layout = new([], 0) { Chunks = [.. Enumerable.Range(0, 4).Select(i => new SourceRange(i * Share, ((i + 1) * Share) + 3))] },
+            Layout = new([], 0) { Chunks = [.. Enumerable.Range(0, 4).Select(i => new ChunkExtent(i * Share, ((i + 1) * Share) + 3))] },
         };
 }
