@@ -18,6 +18,12 @@ public enum JobKind
 
     /// <summary>Copies a READY version's segments to the chunk store's nodes (edge copy).</summary>
     Edge,
+
+    /// <summary>Makes caption tracks of a source's embedded subtitles.</summary>
+    Subtitles,
+
+    /// <summary>Makes a caption track with a transcription server.</summary>
+    Transcribe,
 }
 
 /// <summary>The states of a job, named as in the Transcoding API.</summary>

@@ -13,6 +13,7 @@ public sealed partial class ClockSteps(LifecycleDatabase database, ILogger<Clock
     [
         ("tasks", "lease_until"),
         ("tasks", "run_after"),
+        ("tasks", "later_run_after"),
         ("live_sessions", "lease_until"),
         ("live_sessions", "run_after"),
         ("live_sessions", "held_until"),

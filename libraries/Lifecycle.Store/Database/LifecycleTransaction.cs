@@ -101,7 +101,10 @@ public sealed class LifecycleTransaction(
     /// <summary>Locks the job's row. The video must be locked first.</summary>
     public Task<LockedJob?> LockJobAsync(Guid jobId, CancellationToken ct) =>
         connection.FirstAsync(
-            "select video_id, kind, state, version, trace_parent, priority, sequence from jobs where id = $1 for update",
+            """
+            select video_id, coalesce(later_kind, kind), state, version, trace_parent, priority, sequence
+            from jobs where id = $1 for update
+            """,
             [jobId],
             row => new LockedJob(
                 jobId,

@@ -42,7 +42,7 @@ internal static class FairQueueing
                 where total.seconds >= clock.served and total.seconds - n.served >= $2
                     and not exists (select from tasks l where l.owner = n.owner and l.state = 'leased')
                 and exists (select from tasks w join jobs j on j.id = w.job_id
-                    where w.owner = n.owner and w.state = 'runnable' and w.run_after < now() - interval '1 s'
+                    where w.owner = n.owner and w.state = 'runnable' and coalesce(w.later_run_after, w.run_after) < now() - interval '1 s'
                         and w.encoders <@ $3 and j.state in ('queued', 'processing')))
             order by total.seconds desc, r.started_at desc, r.id limit 1), false)
         """;

@@ -19,6 +19,9 @@ public sealed record NewJob(
 )
 {
     public const int DefaultPriority = 5;
+
+    /// <summary>Hides the job's tasks from workers of release 09ba5978, which can run beside this one.</summary>
+    public bool NeedsLaterWorker { get; init; } = Kind > JobKind.Edge;
 }
 
 /// <summary>A job, as shown to its owner.</summary>
@@ -88,7 +91,7 @@ public sealed class JobStore(LifecycleDatabase database)
     public const int MaxOpenPerVideo = 500;
 
     private const string Select = $"""
-        select j.id, j.video_id, v.owner_id, j.kind, j.state, j.priority, {JobProgress.Sql},
+        select j.id, j.video_id, v.owner_id, coalesce(j.later_kind, j.kind), j.state, j.priority, {JobProgress.Sql},
             (select t.worker_id from tasks t where t.job_id = j.id and t.state = 'leased' order by t.started_at desc limit 1),
             coalesce((select max(t.attempt) from tasks t where t.job_id = j.id), 0),
             j.config::text, j.output::text, j.failure_category, j.failure_reason, j.created_at, j.started_at, j.finished_at,
@@ -285,7 +288,7 @@ public sealed class JobStore(LifecycleDatabase database)
         database.Source.ScalarAsync<string>("select config::text from jobs where id = $1", [jobId], ct);
 
     /// <summary>
-    /// Inserts the job with its first task, which is a plan except for edge jobs, and a permit unless it waits for other jobs.
+    /// Inserts the job with its first task, which is a plan unless the job has only one task, and a permit unless it waits for other jobs.
     /// </summary>
     internal static async Task<Guid> InsertAsync(
         LifecycleTransaction transaction,
@@ -298,19 +301,20 @@ public sealed class JobStore(LifecycleDatabase database)
         var jobId = Guid.CreateVersion7();
         var trace = Activity.Current?.Id ?? video.TraceParent;
         var state = JobLifecycle.Table.Initial(trigger);
+        var storedKind = job.Kind > JobKind.Edge ? JobKind.Edge : job.Kind; // release 09ba5978 fails on a kind that it does not know
         var owner = FairQueueing.OwnerOf("v");
         await transaction.Connection.ExecuteAsync(
             $"""
             with made as (
-                insert into jobs (id, video_id, kind, state, priority, version, config, request_key, trace_parent)
-                values ($1, $2, $3, $4, $5, $6, $7::jsonb, $8, $9) returning *)
+                insert into jobs (id, video_id, kind, state, priority, version, config, request_key, trace_parent, later_kind)
+                values ($1, $2, $3, $4, $5, $6, $7::jsonb, $8, $9, $13) returning *)
             insert into tasks (id, job_id, video_id, kind, ordinal, state, priority, job_sequence, owner)
             select $10, made.id, video_id, $11, 0, $12, priority, made.sequence, {owner} from made join videos v on v.id = made.video_id
             """,
             [
                 jobId,
                 video.Id,
-                JobLifecycle.NameOf(job.Kind),
+                JobLifecycle.NameOf(storedKind),
                 JobLifecycle.Table.NameOf(state),
                 job.Priority,
                 job.Version,
@@ -318,8 +322,9 @@ public sealed class JobStore(LifecycleDatabase database)
                 job.RequestKey,
                 trace,
                 Guid.CreateVersion7(),
-                TaskLifecycle.NameOf(job.Kind == JobKind.Edge ? TaskKind.Finalize : TaskKind.Plan),
+                TaskLifecycle.NameOf(storedKind == JobKind.Edge ? TaskKind.Finalize : TaskKind.Plan),
                 TaskLifecycle.Table.InitialName(TaskTrigger.Created),
+                job.NeedsLaterWorker ? JobLifecycle.NameOf(job.Kind) : null,
             ],
             ct
         );

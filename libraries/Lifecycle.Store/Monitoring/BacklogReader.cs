@@ -17,7 +17,7 @@ public sealed class BacklogReader(LifecycleDatabase database)
             """
             select
                 now() - least(now(), (
-                    select min(t.run_after) from tasks t join jobs j on j.id = t.job_id
+                    select min(coalesce(t.later_run_after, t.run_after)) from tasks t join jobs j on j.id = t.job_id
                     where t.state = 'runnable' and j.state in ('queued', 'processing'))),
                 (select count(*) from videos v
                     where v.state in ('COMPLETING', 'UPLOADED', 'PROCESSING') and v.updated_at < now() - $1

@@ -49,7 +49,8 @@ public sealed record ClaimedTask(
     internal string[] WorkerEncoders { get; init; } = [];
 
     internal const string Columns =
-        "t.id, t.job_id, t.video_id, t.kind, t.ordinal, t.attempt, j.version, t.lease_token, j.trace_parent, j.kind, t.slots";
+        "t.id, t.job_id, t.video_id, t.kind, t.ordinal, t.attempt, j.version, t.lease_token, j.trace_parent, "
+        + "coalesce(j.later_kind, j.kind), t.slots";
 
     internal static ClaimedTask Map(NpgsqlDataReader row) =>
         new(
@@ -112,10 +113,13 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
     /// <summary>A priority above that of any job.</summary>
     internal const int BeforeAllTurns = 11;
 
+    /// <summary>SQL: from when task <c>t</c> can be claimed. See <see cref="NewJob.NeedsLaterWorker"/>.</summary>
+    private const string Due = "coalesce(t.later_run_after, t.run_after)";
+
     private static readonly string _firstDue = $"""
         select t.id, t.job_id, t.video_id, least(t.slots, $2) from turns o cross join lateral (
             select t.id, t.job_id, t.video_id, t.slots, t.job_sequence, t.priority from tasks t join jobs j on j.id = t.job_id
-            where t.owner = o.owner and t.state = 'runnable' and t.run_after <= now() and j.state in ('queued', 'processing')
+            where t.owner = o.owner and t.state = 'runnable' and {Due} <= now() and j.state in ('queued', 'processing')
             and t.encoders <@ $4
             and ((select count(distinct job_id) from tasks where state = 'leased') < $1
                 or exists (select from tasks l where l.job_id = t.job_id and l.state = 'leased'))
@@ -209,8 +213,8 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
             with claimed as (
                 update tasks t set state = $2, lease_token = nextval('lease_tokens'), lease_until = now() + $3, worker_id = $4,
                     started_at = now()
-                from jobs j where t.id = $1 and t.state = 'runnable' and t.run_after <= now() and j.id = t.job_id
-                returning {ClaimedTask.Columns}, now() - t.run_after),
+                from jobs j where t.id = $1 and t.state = 'runnable' and {Due} <= now() and j.id = t.job_id
+                returning {ClaimedTask.Columns}, now() - {Due}),
             noted as (insert into task_runs (task_id, lease_token, attempt, worker_id) select id, lease_token, attempt, $4 from claimed)
             select * from claimed
             """,
@@ -244,9 +248,9 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
 
     private static Task<DateTimeOffset?> NextDueAsync(NpgsqlConnection connection, CancellationToken ct) =>
         connection.FirstAsync(
-            """
-            select min(t.run_after) from tasks t join jobs j on j.id = t.job_id
-            where t.state = 'runnable' and t.run_after > now() and j.state in ('queued', 'processing')
+            $"""
+            select min({Due}) from tasks t join jobs j on j.id = t.job_id
+            where t.state = 'runnable' and {Due} > now() and j.state in ('queued', 'processing')
             """,
             [],
             row => row.GetNullable<DateTimeOffset?>(0),
