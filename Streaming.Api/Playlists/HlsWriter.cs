@@ -42,12 +42,12 @@ public static class HlsWriter
         var group = audio.Count > 0 && audio.Count + video.Count > 1 ? ",AUDIO=\"audio\"" : "";
         foreach (var track in group.Length > 0 ? audio : [])
         {
-            AppendAudio(text, track.Audio!, $"manifest/{track.Name}{query}");
+            AppendAudio(text, track.Audio!, $"manifest/{presentation.Prefix}{track.Name}{query}");
         }
 
         if (video.Count == 0)
         {
-            return audio is [var only, ..] ? $"{text}{Variant(only, [])}{group}\nmanifest/{only.Name}{query}\n" : null;
+            return audio is [var only, ..] ? $"{text}{Variant(only, [])}{group}\nmanifest/{presentation.Prefix}{only.Name}{query}\n" : null;
         }
 
         var first = video.Find(track => Math.Min(track.Video!.Width, track.Video.Height) <= FirstVariantShortSide) ?? video[^1];
@@ -55,7 +55,7 @@ public static class HlsWriter
         {
             text.Append(Variant(track, audio)).Append(track.Video?.FrameRate is { } rate ? $",FRAME-RATE={rate:0.000}" : "").Append(group);
             text.Append(presentation.Kind == PresentationKind.Live ? ",CLOSED-CAPTIONS=NONE" : "");
-            text.Append($"\nmanifest/{track.Name}{query}\n");
+            text.Append($"\nmanifest/{presentation.Prefix}{track.Name}{query}\n");
         }
 
         foreach (var track in WithIFrames(presentation))
@@ -63,7 +63,7 @@ public static class HlsWriter
             var peak = (long)Math.Ceiling(track.Segments.Max(each => each.KeyFrameBytes * 8 / each.Seconds));
             var average = (long)Math.Ceiling(track.Segments.Sum(each => each.KeyFrameBytes) * 8 / track.Segments.Sum(each => each.Seconds));
             text.Append(Variant(track with { Peak = peak, Average = average }, [], "I-FRAME-STREAM-INF"));
-            text.Append($",URI=\"manifest/{track.Name}{TrackName.IFramesSuffix}{query}\"\n");
+            text.Append($",URI=\"manifest/{presentation.Prefix}{track.Name}{TrackName.IFramesSuffix}{query}\"\n");
         }
 
         return text.ToString();

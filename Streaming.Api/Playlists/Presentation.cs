@@ -20,6 +20,9 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
     /// <summary>Appended to every address: empty, <c>?entitlement=...</c> or <c>?token=...</c>.</summary>
     public string Query { get; init; } = "";
 
+    /// <summary>Precedes the names of media playlists, so that a player stays with its version. Empty for the first version.</summary>
+    public string Prefix { get; init; } = "";
+
     /// <summary>Returns what a viewer's token allows, with the token in every address.</summary>
     public Presentation For(PlaybackGrant grant) =>
         this with
@@ -38,7 +41,10 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
             Math.Max(catalogue.TargetSeconds, (int)Math.Round(longest, MidpointRounding.AwayFromZero)),
             catalogue.Extent != Extent.Growing,
             [.. catalogue.Tracks.Select(Present)]
-        );
+        )
+        {
+            Prefix = catalogue.Version > 1 ? $"v{catalogue.Version}-" : "",
+        };
 
         PresentedTrack Present(Track track) =>
             new(track.Name, track.Codecs, track.PeakBandwidth, track.AverageBandwidth, SegmentsOf(track))
