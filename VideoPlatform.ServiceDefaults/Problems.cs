@@ -60,6 +60,7 @@ public static class Problems
         "Authentication is required: send Authorization: Bearer TOKEN or X-API-Key."
     );
     public static readonly Problem WrongLogin = new("wrong-login", 401, "Email or password is wrong.");
+    public static readonly Problem SharePassword = new("share-password", 401, "The link's password is missing or wrong.");
     public static readonly Problem InvalidIdentity = new(
         "invalid-identity",
         401,
@@ -95,6 +96,8 @@ public static class Problems
     public static readonly Problem UnknownDelivery = new("unknown-delivery", 404, "There is no such delivery of this webhook.");
     public static readonly Problem UnknownUser = new("unknown-user", 404, "There is no such account.");
     public static readonly Problem UnknownInvitation = new("unknown-invitation", 404, "There is no such invitation.");
+    public static readonly Problem UnknownPlaylist = new("unknown-playlist", 404, "There is no such playlist.");
+    public static readonly Problem UnknownShareLink = new("unknown-share-link", 404, "This link is invalid, was revoked or has expired.");
     public static readonly Problem UnknownLink = new("unknown-link", 404, "This link is invalid, was already used or has expired.");
     public static readonly Problem MethodNotAllowed = new(
         "method-not-allowed",
@@ -133,6 +136,16 @@ public static class Problems
         "too-many-webhooks",
         409,
         "The account has reached its limit of webhooks. Delete one first."
+    );
+    public static readonly Problem TooManyPlaylists = new(
+        "too-many-playlists",
+        409,
+        "The account has reached its limit of playlists. Delete one first."
+    );
+    public static readonly Problem TooManyShareLinks = new(
+        "too-many-share-links",
+        409,
+        "The account has reached its limit of share links. Revoke one first."
     );
     public static readonly Problem TooManyJobs = new(
         "too-many-jobs",

@@ -35,6 +35,13 @@ public static class WebhookEvents
     /// <summary>The deletion was undone.</summary>
     public const string VideoRestored = "video.restored";
 
+    public const string PlaylistCreated = "playlist.created";
+
+    /// <summary>The owner changed a playlist's details, its videos or their order.</summary>
+    public const string PlaylistUpdated = "playlist.updated";
+
+    public const string PlaylistDeleted = "playlist.deleted";
+
     /// <summary>A resumable upload was not finished in time and was removed.</summary>
     public const string UploadExpired = "upload.expired";
 
@@ -80,6 +87,9 @@ public static class WebhookEvents
         QuotaExceeded,
         WebhookDisabled,
         SystemAlert,
+        PlaylistCreated,
+        PlaylistUpdated,
+        PlaylistDeleted,
     ];
 
     /// <summary>The event names that a webhook's <c>events</c> can contain.</summary>

@@ -20,6 +20,8 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ["videoId"] = ("The video's id.", Problems.UnknownVideo),
         ["streamId"] = ("The live stream's id.", Problems.UnknownStream),
         ["reportId"] = ("The report's id.", Problems.UnknownReport),
+        ["playlistId"] = ("The playlist's id.", Problems.UnknownPlaylist),
+        ["shareLinkId"] = ("The share link's id.", Problems.UnknownShareLink),
         ["jobId"] = ("The job's id.", Problems.UnknownJob),
         ["name"] = ("The name of an output file, as in the playlist.", Problems.UnknownRoute),
         ["entryId"] = ("The entry's id.", Problems.UnknownDeadLetter),

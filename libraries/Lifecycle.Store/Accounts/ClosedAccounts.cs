@@ -66,7 +66,7 @@ public sealed class ClosedAccounts(LifecycleDatabase database, VideoStore videos
                 """
                 with erased as (
                     update videos set owner_id = null, file_name = null, title = null, description = '', tags = '{}', language = null,
-                        metadata = '{}', takedown_reason = null, taken_down_at = null
+                        metadata = '{}', chapters = null, takedown_reason = null, taken_down_at = null
                     where owner_id = $1 and state = 'DELETED' returning id)
                 delete from reports where video_id = any(array(table erased))
                 """,

@@ -19,6 +19,9 @@ public sealed class SigningKeyStore(LifecycleDatabase database)
 
     private const string Columns = "id, name, public_key, created_at";
 
+    /// <summary>The key of a share link is listed and counted with the links.</summary>
+    private const string IsNoLink = "not exists (select from share_links s where s.id = signing_keys.id)";
+
     /// <returns>The key, or <see langword="null"/> if the account has <see cref="MaxPerUser"/> keys.</returns>
     public async Task<SigningKey?> CreateAsync(Guid ownerId, string name, byte[] publicKey, CancellationToken ct)
     {
@@ -27,7 +30,7 @@ public sealed class SigningKeyStore(LifecycleDatabase database)
         var key = await transaction.Connection.FirstAsync(
             $"""
             insert into signing_keys (id, owner_id, name, public_key) select $1, $2, $3, $4
-            where (select count(*) from signing_keys where owner_id = $2 and not is_platform) < $5
+            where (select count(*) from signing_keys where owner_id = $2 and not is_platform and {IsNoLink}) < $5
             returning {Columns}
             """,
             [Guid.CreateVersion7(), ownerId, name, publicKey, (long)MaxPerUser],
@@ -44,7 +47,12 @@ public sealed class SigningKeyStore(LifecycleDatabase database)
     }
 
     public async Task<IReadOnlyList<SigningKey>> ListAsync(Guid ownerId, CancellationToken ct) =>
-        await database.Source.ListAsync($"select {Columns} from signing_keys where owner_id = $1 order by id", [ownerId], Map, ct);
+        await database.Source.ListAsync(
+            $"select {Columns} from signing_keys where owner_id = $1 and {IsNoLink} order by id",
+            [ownerId],
+            Map,
+            ct
+        );
 
     /// <returns>False if the account has no such key.</returns>
     public async Task<bool> RevokeAsync(Guid ownerId, Guid keyId, CancellationToken ct)

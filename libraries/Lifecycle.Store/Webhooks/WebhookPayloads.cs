@@ -38,6 +38,8 @@ public sealed record StreamEventData(string Id, string Title, string Status, str
 /// see.</param>
 public sealed record WebhookDisabledData(Guid Id, string Reason);
 
+public sealed record PlaylistEventData(Guid Id, string Title, string Visibility);
+
 public sealed record WebhookTestData(Guid WebhookId);
 
 /// <param name="Limit">Videos allowed per day.</param>
@@ -58,6 +60,7 @@ public sealed record SystemAlertData(string Severity, string Code, string Messag
 [JsonSerializable(typeof(UploadEventData))]
 [JsonSerializable(typeof(StreamEventData))]
 [JsonSerializable(typeof(WebhookDisabledData))]
+[JsonSerializable(typeof(PlaylistEventData))]
 [JsonSerializable(typeof(WebhookTestData))]
 [JsonSerializable(typeof(QuotaExceededData))]
 [JsonSerializable(typeof(SystemAlertData))]

@@ -46,6 +46,6 @@ public sealed class PlaybackSigner(SigningKeyStore keys, IOptions<AccountOptions
     }
 
     /// <summary>Throws for one id in 2^32, whose number is no valid key. The next request tries another id.</summary>
-    private static ECDsa PrivateKeyOf(byte[] secret, Guid id) =>
+    internal static ECDsa PrivateKeyOf(byte[] secret, Guid id) =>
         ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = HMACSHA256.HashData(secret, id.ToByteArray()) });
 }

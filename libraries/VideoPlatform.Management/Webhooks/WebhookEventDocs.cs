@@ -28,6 +28,8 @@ public static class WebhookEventDocs
         "id":"launch-2025","title":"The launch","video_id":"{{Example.Video}}"
         """;
 
+    private const string Playlist = $$"""{"id":"{{Example.Entry}}","title":"Biology 101","visibility":"private"}""";
+
     public static IReadOnlyList<(string Name, OperationDoc Operation)> All { get; } =
     [
         Of<JobEventData>(WebhookEvents.JobStarted, "A job has started", $$"""{{{Job}},"status":"processing","progress":0}"""),
@@ -80,6 +82,9 @@ public static class WebhookEventDocs
             "A live stream's input cannot be shown, lacks something, or is complete again",
             $$"""{{{Stream}},"status":"READY","reason":"The input has no sound."}"""
         ),
+        Of<PlaylistEventData>(WebhookEvents.PlaylistCreated, "A playlist was created", Playlist),
+        Of<PlaylistEventData>(WebhookEvents.PlaylistUpdated, "A playlist's details, videos or order were changed", Playlist),
+        Of<PlaylistEventData>(WebhookEvents.PlaylistDeleted, "A playlist was deleted", Playlist),
         Of<QuotaExceededData>(
             WebhookEvents.QuotaExceeded,
             "The daily quota is used up; sent once a day",
