@@ -5,12 +5,15 @@ using Lifecycle.Store.Playback;
 using Lifecycle.Store.Webhooks;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Audit;
+using VideoPlatform.Management.Authors;
 using VideoPlatform.Management.Events;
 using VideoPlatform.Management.Jobs;
 using VideoPlatform.Management.Limiting;
 using VideoPlatform.Management.Moderation;
 using VideoPlatform.Management.Monitoring;
 using VideoPlatform.Management.Playback;
+using VideoPlatform.Management.Playlists;
+using VideoPlatform.Management.Sharing;
 using VideoPlatform.Management.Usage;
 using VideoPlatform.Management.Videos;
 using VideoPlatform.Management.Webhooks;
@@ -24,6 +27,7 @@ public static class ManagementApi
     {
         services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddJobStore().AddWebhookStore().AddMonitoringStore();
         services.AddModeration().AddUsage().AddAudit();
+        services.AddChapters().AddAuthors().AddPlaylists().AddShareLinks();
         services.AddBodies(AccountJson.Default, VideoJson.Default, PlaybackBodyJson.Default, JobBodyJson.Default, WebhookBodyJson.Default);
         return services.AddAccounts().AddLimits().AddAccountEvents().AddVideoDeletion().AddVideos().AddJobs().AddWebhooks().AddMonitoring();
     }
@@ -43,6 +47,10 @@ public static class ManagementApi
         routes.MapVideos();
         routes.MapPublicVideos();
         routes.MapPrivatePlayback();
+        routes.MapChapters();
+        routes.MapPlaylists();
+        routes.MapShareLinks();
+        routes.MapAuthors();
         routes.MapJobs();
         routes.MapModeration();
         routes.MapUsage();

@@ -114,6 +114,9 @@ public sealed record SourceInfo(
 {
     /// <summary>Set when the version is finished.</summary>
     public IReadOnlyList<MediaWarning>? Warnings { get; init; }
+
+    /// <summary>In source time; <see langword="null"/> if the file has none.</summary>
+    public IReadOnlyList<VideoChapter>? Chapters { get; init; }
 }
 
 /// <summary>What becomes of each part of the source, and the figures that the output is compared with.</summary>

@@ -217,7 +217,10 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
                 stream?.Height ?? 0,
                 stream?.ClockwiseRotation ?? 0,
                 [.. audio.Select(track => original.Audio.First(each => source.IndexOf(each.Index) == track.StreamIndex).CodecName!)]
-            ),
+            )
+            {
+                Chapters = SourceChapters.Of(source),
+            },
             Normalized = source.Normalized?.File,
             Cover = source.Cover,
             Demuxer = probe.Demuxer,

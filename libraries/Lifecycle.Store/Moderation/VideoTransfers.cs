@@ -1,6 +1,7 @@
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Limiting;
+using Lifecycle.Store.Playlists;
 
 namespace Lifecycle.Store.Moderation;
 
@@ -40,8 +41,14 @@ public sealed class VideoTransfers(LifecycleDatabase database)
             row => (Id: row.GetGuid(0), IsVisible: row.GetBoolean(1)),
             ct
         );
+        if (videos.Count < Batch)
+        {
+            await PlaylistStore.TransferAsync(transaction, from, to, ct);
+        }
+
         if (videos.Count == 0)
         {
+            await transaction.CommitAsync(ct);
             return 0;
         }
 

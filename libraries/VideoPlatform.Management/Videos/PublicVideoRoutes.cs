@@ -1,4 +1,7 @@
+using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Accounts;
+using VideoPlatform.Management.Chapters;
 
 namespace VideoPlatform.Management.Videos;
 
@@ -26,6 +29,15 @@ public sealed record PublicVideoBody(
     string? Playable
 )
 {
+    /// <summary>Absent in lists, and unless the owner has a display name.</summary>
+    public Author? Author { get; init; }
+
+    /// <summary>In order; `start` is in seconds. Absent in lists.</summary>
+    public IReadOnlyList<VideoChapter>? Chapters { get; init; }
+
+    /// <summary>Seconds to add to the description's timestamps, if the video was trimmed after they were written.</summary>
+    public double? DescriptionShift { get; init; }
+
     internal static PublicVideoBody Of(VideoBody video) =>
         new(
             video.Id,
@@ -141,6 +153,8 @@ internal static class PublicVideoRoutes
         HttpRequest request,
         Caller? caller,
         WatchableVideos videos,
+        AuthorStore authors,
+        ChapterReader reader,
         CancellationToken ct
     )
     {
@@ -154,6 +168,9 @@ internal static class PublicVideoRoutes
             request.HttpContext.Response.Headers.CacheControl = "private, no-store";
         }
 
-        return PlainJson.Answer(PublicVideoBody.Of(VideoBody.Of(video, request, query)), VideoJson.Default.PublicVideoBody);
+        var body = PublicVideoBody.Of(VideoBody.Of(video, request, query));
+        var (chapters, _, shift) = await reader.ReadAsync(video, body.Duration, ct);
+        body = body with { Author = await authors.FindAsync(video.OwnerId, ct), Chapters = chapters, DescriptionShift = shift };
+        return PlainJson.Answer(body, VideoJson.Default.PublicVideoBody);
     }
 }

@@ -88,9 +88,12 @@ internal sealed class SourceAccountant(SourceReading source, MediaPlan plan)
     private IEnumerable<SourceEntry?> Properties() =>
         [
             LeftOut("tags", "Tags are not published, except the title and language of an audio track."),
-            _file.Chapters.Count > 0
-                ? LeftOut("chapters", "The chapters were left out: they are not supported.", WarningCodes.Chapters)
-                : null,
+            _file.Chapters.Count switch
+            {
+                0 => null,
+                <= VideoChapter.MaxCount => new("chapters", "kept", "The chapters are published with their titles."),
+                _ => LeftOut("chapters", $"The chapters after the first {VideoChapter.MaxCount} were left out.", WarningCodes.Chapters),
+            },
             !source.Header.ChangesSpeed ? null
             : source.Header.IsRetimed ? Converted("speed", "The speed changes of the edit list were applied.")
             : LeftOut("speed", "The speed changes were left out: the edit list is too complex.", WarningCodes.Speed),

@@ -17,7 +17,7 @@ public sealed class WarningTests
         var chapters = await Sources.WriteAsync([.. ";FFMETADATA1\n[CHAPTER]\nTIMEBASE=1/1\nSTART=0\nEND=1\ntitle=Secret\n"u8], "txt");
         var options = $"-map 0 -map 0 -map 1 {H264} -c:s {codec} -metadata:s title=Secret".Split(' ');
         var source = await Sources.MakeAsync("extras", container, [.. Sources.Inputs(Gray), "-i", subtitles, "-i", chapters, .. options]);
-        var report = (await PublishAsync(source, "video_left_out", "subtitles_left_out", "chapters_left_out")).Report;
+        var report = (await PublishAsync(source, "video_left_out", "subtitles_left_out")).Report;
         Assert.Equal(
             ["stream 0 converted", "stream 1 left_out", "stream 2 left_out"],
             report.Source!.Take(3).Select(each => $"{each.Subject} {each.Outcome}")

@@ -1,3 +1,4 @@
+using System.Text;
 using Testing.Media;
 using Worker.Tests.Live;
 
@@ -6,9 +7,10 @@ namespace Worker.Tests.Transcoding;
 public sealed class SourceAccountTests(Servers servers)
 {
     [Fact]
-    public async Task A_podcast_is_stored_with_its_cover_and_its_warning()
+    public async Task A_podcast_is_stored_with_its_cover_its_chapters_and_its_warning()
     {
-        var chapters = await Sources.WriteAsync([.. ";FFMETADATA1\n[CHAPTER]\nTIMEBASE=1/1\nSTART=0\nEND=1\n"u8], "txt");
+        var marks = Enumerable.Range(0, 201).Select(i => $"[CHAPTER]\nTIMEBASE=1/200\nSTART={i}\nEND={i + 1}\ntitle=Part {i}\n");
+        var chapters = await Sources.WriteAsync(Encoding.UTF8.GetBytes($";FFMETADATA1\n{string.Concat(marks)}"), "txt");
         var inputs = Sources.Inputs(Sources.Sine(2), Sources.Picture("1", 1));
         var source = await Sources.MakeAsync("podcast", "mp3", [.. inputs, "-i", chapters, .. "-map 0 -map 1 -c:v png".Split(' ')]);
         await using var store = await servers.CreateStoreAsync(Ct);
@@ -24,6 +26,7 @@ public sealed class SourceAccountTests(Servers servers)
 
         Assert.True(end == "READY", worker.Output);
         Assert.EndsWith("cover.jpg", await store.ScalarAsync<string>("select catalogue #>> '{poster,key}' from video_versions"));
+        Assert.Equal("Part 199", await store.ScalarAsync<string>("select media #>> '{chapters,-1,title}' from video_versions"));
         Assert.Equal("chapters_left_out", await store.ScalarAsync<string>("select media #>> '{warnings,0,code}' from video_versions"));
         Assert.True(await store.ScalarAsync<bool>("select media -> 'warnings' = conformance -> 'warnings' from video_versions"));
     }

@@ -1,0 +1,48 @@
+namespace Lifecycle.Store.Playlists;
+
+/// <summary>An ordered list of one account's videos.</summary>
+/// <param name="VideoIds">Includes deleted videos, which return to their place if they are restored.</param>
+/// <param name="VisibleIds">Those that clients can see, and that the playlist's owner still owns.</param>
+public sealed record VideoPlaylist(
+    Guid Id,
+    Guid OwnerId,
+    string Title,
+    string Description,
+    string Visibility,
+    IReadOnlyList<Guid> VideoIds,
+    IReadOnlyList<Guid> VisibleIds,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset UpdatedAt
+)
+{
+    /// <summary>A response has all videos, each with its own playback token.</summary>
+    public const int MaxVideos = 200;
+
+    public const int MaxPerOwner = 1000;
+
+    /// <summary>Adds or moves videos. Without a position, new ones are appended and the others stay.</summary>
+    /// <param name="position">The first one's place among the visible videos, from 0.</param>
+    public VideoPlaylist With(IReadOnlyList<Guid> videos, int? position)
+    {
+        if (position is not { } place)
+        {
+            return this with { VideoIds = [.. VideoIds.Union(videos)] };
+        }
+
+        var order = VideoIds.Except(videos).ToList();
+        var visible = VisibleIds.Except(videos).ToList();
+        order.InsertRange(place < visible.Count ? order.IndexOf(visible[place]) : order.Count, videos);
+        return this with { VideoIds = order };
+    }
+}
+
+public enum PlaylistOutcome
+{
+    Saved,
+    Missing,
+
+    /// <summary>A new video does not exist, or belongs to another account.</summary>
+    ForeignVideo,
+    TooManyVideos,
+    TooManyPlaylists,
+}

@@ -1,0 +1,136 @@
+using System.Text.RegularExpressions;
+using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Playlists;
+using VideoPlatform.Management.Playlists;
+using VideoPlatform.Management.Requests;
+using VideoPlatform.Management.Videos;
+
+namespace VideoPlatform.Management.Authors;
+
+/// <param name="DisplayName">Up to 100 characters, and not an email address. Without one, the account has no public page.</param>
+[StrictBody]
+public sealed record ProfileBody([property: Field(FieldSyntax.Trimmed)] string? DisplayName);
+
+public sealed record PlaylistSummary(Guid Id, string Title);
+
+/// <param name="Playlists">The newest 100, on the first page only.</param>
+/// <param name="Next">The value of `after` for the next page of videos; absent on the last page.</param>
+public sealed record AuthorBody(
+    Guid Id,
+    string DisplayName,
+    IReadOnlyList<PlaylistSummary> Playlists,
+    IReadOnlyList<PublicVideoBody> Videos,
+    string? Next
+);
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
+[JsonSerializable(typeof(ProfileBody))]
+[JsonSerializable(typeof(AuthorBody))]
+internal sealed partial class AuthorJson : JsonSerializerContext;
+
+/// <summary>An account's display name, and its public page.</summary>
+internal static partial class AuthorRoutes
+{
+    private const int MaxNameChars = 100;
+    private const int MaxPlaylists = 100;
+    private const string ProfileExample = """{"display_name":"Biology Department"}""";
+
+    public static IServiceCollection AddAuthors(this IServiceCollection services) =>
+        services.AddSingleton<AuthorStore>().AddBodies(AuthorJson.Default);
+
+    public static void MapAuthors(this IEndpointRouteBuilder routes)
+    {
+        routes = routes.Tagged("Authors", "The name under which an account publishes, and its public page.");
+        var profile = routes.MapGroup("/api/v1/profile").RequireAuthorization();
+        profile
+            .MapGet("/", GetProfileAsync)
+            .Describe("getProfile", "The account's display name")
+            .Returns<ProfileBody>(200, "The profile.", ProfileExample);
+        profile
+            .MapPut("/", SetProfileAsync)
+            .AllowViewers()
+            .Describe("setProfile", "Set or remove the account's display name")
+            .Takes<ProfileBody>(ProfileExample)
+            .Returns<ProfileBody>(200, "The profile.", ProfileExample);
+        routes
+            .MapGet("/api/v1/public/authors/{userId}", GetAsync)
+            .AllowAnonymous()
+            .Describe("getAuthor", "The public playlists and videos of an account that has a display name")
+            .Note("With a login's token, also the internal ones.")
+            .Reads(Parameters.Paging)
+            .Returns<AuthorBody>(200, "The author, and a page of videos.")
+            .WithExample(
+                $$"""
+                {"id":"{{Example.User}}","display_name":"Biology Department",
+                 "playlists":[{"id":"{{Example.Entry}}","title":"Biology 101"}],"videos":[]}
+                """
+            );
+    }
+
+    private static async Task<IResult> GetProfileAsync(Caller caller, AuthorStore authors, CancellationToken ct) =>
+        PlainJson.Answer(new ProfileBody((await authors.FindAsync(caller.UserId, ct))?.DisplayName), AuthorJson.Default.ProfileBody);
+
+    private static async Task<IResult> SetProfileAsync(ProfileBody body, Caller caller, AuthorStore authors, CancellationToken ct)
+    {
+        var name = string.IsNullOrEmpty(body.DisplayName) ? null : body.DisplayName;
+        if (name is not null && (name.Length > MaxNameChars || !name.IsText()))
+        {
+            return Problems.InvalidField.ToResult($"display_name must have up to {MaxNameChars} characters, without control characters.");
+        }
+
+        if (name is not null && EmailAddress().IsMatch(name)) // a browser can fill it in unnoticed
+        {
+            return Problems.InvalidField.ToResult("The display name is public, so it must not contain an email address.");
+        }
+
+        await authors.SetNameAsync(caller.UserId, name, ct);
+        return PlainJson.Answer(new ProfileBody(name), AuthorJson.Default.ProfileBody);
+    }
+
+    private static async Task<IResult> GetAsync(
+        string userId,
+        string? after,
+        int? limit,
+        Caller? caller,
+        HttpRequest request,
+        AuthorStore authors,
+        PlaylistStore playlists,
+        VideoLists videos,
+        ListTokens tokens,
+        CancellationToken ct
+    )
+    {
+        if (ListPage.Read(after, limit, null, out var page) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (!Guid.TryParseExact(userId, "D", out var id) || await authors.FindAsync(id, ct) is not { } author)
+        {
+            return Problems.UnknownUser.ToResult();
+        }
+
+        var member = caller?.LoginId is null ? null : caller; // a program with an API key may publish this list
+        var listed = new VideoFilter(null, VideoLifecycle.VisibleNames, page.Order).ForEveryone(member is not null);
+        var (shown, next) = page.Cut((await videos.ListAsync(listed with { OwnerId = id }, page.After, page.Asked, ct)).Videos);
+        string[] visibilities = member is null ? [OwnerFields.Public] : [OwnerFields.Public, OwnerFields.Internal];
+        var lists = after is null ? await playlists.ListAsync(id, visibilities, null, MaxPlaylists, ct) : [];
+        AuthorBody body = new(
+            id,
+            author.DisplayName,
+            lists.ConvertAll(playlist => new PlaylistSummary(playlist.Id, playlist.Title)),
+            PublicPlaylistRoutes.Watchable(shown, member is null ? null : await tokens.SignAsync(member, shown, ct), request),
+            next
+        );
+        request.HttpContext.Response.Headers.CacheControl = "private, no-store";
+        return PlainJson.Answer(body, AuthorJson.Default.AuthorBody);
+    }
+
+    [GeneratedRegex(@"\S@\S+\.\S", RegexOptions.None, 1000)]
+    private static partial Regex EmailAddress();
+}

@@ -1,0 +1,33 @@
+using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Chapters;
+
+namespace VideoPlatform.Management.Chapters;
+
+/// <param name="Chapters">In order. `start` is in seconds, and a chapter lasts until the next one starts.</param>
+/// <param name="Origin">custom, description, file or none.</param>
+/// <param name="DescriptionShift">Seconds to add to the description's timestamps, if the video was trimmed after they were written.</param>
+public sealed record ChaptersBody(IReadOnlyList<VideoChapter> Chapters, string Origin, double? DescriptionShift);
+
+/// <summary>Chooses a video's chapters: those that its owner has set, or else the description's, or else the file's.</summary>
+internal sealed class ChapterReader(ChapterStore store)
+{
+    /// <param name="duration">Of the served version; null or 0 if it is unknown.</param>
+    public async Task<ChaptersBody> ReadAsync(VideoDetails video, double? duration, CancellationToken ct)
+    {
+        var stored = await store.ReadAsync(video.Id, ct);
+        IReadOnlyList<VideoChapter> described =
+        [
+            .. ChapterText.FindIn(video.Fields.Description).Select(each => each with { Start = each.Start + stored.DescriptionStart }),
+        ];
+        var (chapters, origin) =
+            stored.Custom is { } custom ? (custom, "custom")
+            : described.Count > 0 ? (described, "description")
+            : (stored.OfFile ?? [], stored.OfFile is null ? "none" : "file");
+        var shift = Math.Round(stored.DescriptionStart - stored.Range.Start, 3);
+        return new(
+            [.. VideoChapter.Within(stored.Range, chapters).Where(chapter => duration is not > 0 || chapter.Start < duration)],
+            origin,
+            shift == 0 ? null : shift
+        );
+    }
+}

@@ -1,0 +1,76 @@
+using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Playlists;
+using VideoPlatform.Management.Videos;
+
+namespace VideoPlatform.Management.Playlists;
+
+/// <summary><c>/api/v1/public/playlists</c>: what a playlist shows to a viewer.</summary>
+internal static class PublicPlaylistRoutes
+{
+    public const string BodyExample = $$"""{"id":"{{Example.Entry}}","title":"Biology 101","description":"","videos":[]}""";
+
+    public static void MapPublicPlaylists(this IEndpointRouteBuilder routes) =>
+        routes
+            .MapGet("/api/v1/public/playlists/{playlistId}", GetAsync)
+            .AllowAnonymous()
+            .Describe("getPublicPlaylist", "A public or unlisted playlist, with the videos that the viewer can watch")
+            .Note("With a login's token, also what is internal or the account's own, with playback tokens in its addresses.")
+            .Returns<PublicPlaylistBody>(200, "The playlist.", BodyExample);
+
+    /// <summary>Leaves out failed videos, and those that need a token which the viewer did not get.</summary>
+    /// <param name="queries">The ends of the addresses, <c>?token=...</c>.</param>
+    public static IReadOnlyList<PublicVideoBody> Watchable(
+        IEnumerable<VideoDetails> videos,
+        IReadOnlyDictionary<Guid, string>? queries,
+        HttpRequest request
+    ) =>
+        [
+            .. from video in videos
+            let query = queries?.GetValueOrDefault(video.Id)
+            where video.State != VideoState.Failed && (query is not null || !OwnerFields.NeedsToken(video.Fields.Visibility))
+            select PublicVideoBody.Of(VideoBody.Of(video, request, query ?? "")),
+        ];
+
+    private static async Task<IResult> GetAsync(
+        string playlistId,
+        Caller? caller,
+        HttpRequest request,
+        PlaylistStore playlists,
+        AuthorStore authors,
+        ListTokens tokens,
+        CancellationToken ct
+    )
+    {
+        var member = caller?.LoginId is null ? null : caller; // a program with an API key may publish this list
+        if (
+            !Guid.TryParseExact(playlistId, "D", out var id)
+            || await playlists.FindAsync(id, ct) is not { } playlist
+            || !Admits(playlist, member)
+        )
+        {
+            return Problems.UnknownPlaylist.ToResult();
+        }
+
+        var videos = await playlists.VideosAsync(playlist, ct);
+        PublicPlaylistBody body = new(
+            id,
+            playlist.Title,
+            playlist.Description,
+            await authors.FindAsync(playlist.OwnerId, ct),
+            Watchable(videos, member is null ? null : await tokens.SignAsync(member, videos, ct), request),
+            member?.MayUse(playlist.OwnerId) == true ? true : null
+        );
+        request.HttpContext.Response.Headers.CacheControl = "private, no-store";
+        return PlainJson.Answer(body, PlaylistJson.Default.PublicPlaylistBody);
+    }
+
+    private static bool Admits(VideoPlaylist playlist, Caller? member) =>
+        playlist.Visibility switch
+        {
+            OwnerFields.Public or OwnerFields.Unlisted => true,
+            OwnerFields.Internal => member is not null,
+            _ => member?.MayUse(playlist.OwnerId) == true,
+        };
+}

@@ -1,0 +1,136 @@
+using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Limiting;
+using Lifecycle.Store.Playback;
+using Lifecycle.Store.Playlists;
+using Lifecycle.Store.Sharing;
+using Microsoft.AspNetCore.Identity;
+using VideoPlatform.Management.Playlists;
+using VideoPlatform.Management.Videos;
+
+namespace VideoPlatform.Management.Sharing;
+
+/// <summary>The viewer's side of a share link. Its secret travels in a header or a body, never in an address.</summary>
+internal static class SharedContentRoutes
+{
+    private const string Header = "X-Share-Link";
+
+    /// <summary>Outlasts a lecture in players that cannot renew a token. A revocation does not wait for it.</summary>
+    private static readonly TimeSpan _tokenLife = TimeSpan.FromHours(4);
+
+    public static void MapSharedContent(this IEndpointRouteBuilder routes)
+    {
+        routes
+            .MapGet("/api/v1/public/shared", OpenAsync)
+            .AllowAnonymous()
+            .Describe("openShareLink", "What a share link opens, with playback tokens in its addresses")
+            .Header(Header, "What follows the # in the link. If it has a password: the credential from `unlockShareLink`.", required: true)
+            .Returns<SharedBody>(200, "The playlist or the video.")
+            .WithExample($$"""{"playlist":{{PublicPlaylistRoutes.BodyExample}},"tokens_expire_at":"2025-01-17T15:00:00Z"}""")
+            .Fails(Problems.UnknownShareLink, Problems.SharePassword);
+
+        // Below /auth, an address has the limits of sign-ins: room for a whole class, but few failures.
+        routes
+            .MapPost("/api/v1/auth/share-link", UnlockAsync)
+            .AllowAnonymous()
+            .AllowViewers()
+            .Describe("unlockShareLink", "Exchange a share link's password for a credential")
+            .Takes<UnlockRequest>($$"""{"secret":"{{ShareLinkRoutes.SecretExample}}","password":"green leaves"}""")
+            .Returns<UnlockedBody>(200, "The credential.")
+            .WithExample($$"""{"credential":"{{ShareLinkRoutes.SecretExample}}.0d4b7e21c9a8f3565e1b2c7d90a4f836"}""")
+            .Fails(Problems.UnknownShareLink, Problems.SharePassword);
+    }
+
+    private static async Task<IResult> OpenAsync(
+        HttpRequest request,
+        ShareLinkStore links,
+        ShareLinkKeys keys,
+        PlaylistStore playlists,
+        VideoStore store,
+        AuthorStore authors,
+        TimeProvider time,
+        CancellationToken ct
+    )
+    {
+        var credential = request.Headers[Header].ToString().Split('.', 2);
+        if (await links.FindAsync(Credentials.HashOf(credential[0]), ct) is not { } link)
+        {
+            return Problems.UnknownShareLink.ToResult();
+        }
+
+        if (link.PasswordHash is not null && !(credential is [_, var proof] && keys.IsProof(link, proof)))
+        {
+            return Problems.SharePassword.ToResult();
+        }
+
+        var playlist = link.PlaylistId is { } playlistId ? await playlists.FindAsync(playlistId, ct) : null;
+        var video = link.VideoId is { } videoId ? await store.FindAsync(videoId, ct) : null;
+        if ((playlist?.OwnerId ?? video?.OwnerId) != link.OwnerId)
+        {
+            return Problems.UnknownShareLink.ToResult();
+        }
+
+        var videos = playlist is null ? [video!] : await playlists.VideosAsync(playlist, ct);
+        var expires = Math.Min((time.GetUtcNow() + _tokenLife).ToUnixTimeSeconds(), link.ExpiresAt.ToUnixTimeSeconds());
+        using var key = await keys.SigningKeyOfAsync(link, ct);
+        var queries = videos
+            .Where(each => OwnerFields.NeedsToken(each.Fields.Visibility))
+            .ToDictionary(each => each.Id, each => $"?token={PlaybackToken.Sign(new($"{each.Id}", expires), link.Id, key)}");
+        SharedBody body = new(
+            playlist is null
+                ? null
+                : new(
+                    playlist.Id,
+                    playlist.Title,
+                    playlist.Description,
+                    await authors.FindAsync(link.OwnerId, ct),
+                    PublicPlaylistRoutes.Watchable(videos, queries, request)
+                ),
+            video is null ? null : PublicVideoBody.Of(VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, ""))),
+            DateTimeOffset.FromUnixTimeSeconds(expires)
+        );
+        request.HttpContext.Response.Headers.CacheControl = "private, no-store";
+        return PlainJson.Answer(body, ShareLinkJson.Default.SharedBody);
+    }
+
+    private static async Task<IResult> UnlockAsync(
+        UnlockRequest body,
+        ShareLinkStore links,
+        ShareLinkKeys keys,
+        IPasswordHasher<User> hasher,
+        RateBuckets buckets,
+        RateLimits limits,
+        RateLimitMetrics metrics,
+        CancellationToken ct
+    )
+    {
+        if (await links.FindAsync(Credentials.HashOf(body.Secret ?? ""), ct) is not { } link)
+        {
+            return Problems.UnknownShareLink.ToResult();
+        }
+
+        if (link.PasswordHash is { } hash)
+        {
+            // For all addresses together. It is twice what one address may fail, so that one cannot lock out the others.
+            RateLimit limit = new("share-password", 2 * limits.FailedSignIn.PerSecond, 2 * limits.FailedSignIn.Burst);
+            var bucket = $"share-password {link.Id}";
+            if (await buckets.TakeAsync(bucket, limit, ct) is { Admitted: false } refusal)
+            {
+                metrics.Refused(limit.Policy);
+                return refusal.ToRefusal();
+            }
+
+            if (
+                body.Password is not { Length: <= ShareLinkRoutes.MaxPasswordChars } password
+                || hasher.VerifyHashedPassword(null!, hash, password) == PasswordVerificationResult.Failed
+            )
+            {
+                return Problems.SharePassword.ToResult();
+            }
+
+            await buckets.ReturnAsync(bucket, limit, ct);
+        }
+
+        return PlainJson.Answer(new UnlockedBody($"{body.Secret}.{keys.ProofOf(link)}"), ShareLinkJson.Default.UnlockedBody);
+    }
+}

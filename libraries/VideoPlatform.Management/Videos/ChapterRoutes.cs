@@ -1,0 +1,139 @@
+using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Chapters;
+using VideoPlatform.Management.Chapters;
+
+namespace VideoPlatform.Management.Videos;
+
+/// <param name="Start">Seconds.</param>
+/// <param name="Title">1 to 200 characters.</param>
+public sealed record ChapterRequest(double? Start, string? Title);
+
+/// <summary>Up to 200 chapters, in one of two forms.</summary>
+/// <param name="Text">One chapter a line, such as `4:05 Questions`.</param>
+public sealed record ChaptersRequest(IReadOnlyList<ChapterRequest?>? Chapters, string? Text);
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
+[JsonSerializable(typeof(ChaptersRequest))]
+[JsonSerializable(typeof(ChaptersBody))]
+internal sealed partial class ChapterJson : JsonSerializerContext;
+
+/// <summary><c>/api/v1/videos/{videoId}/chapters</c>.</summary>
+internal static class ChapterRoutes
+{
+    private const string ListExample = """[{"start":0,"title":"Opening"},{"start":245,"title":"Questions"}]""";
+    private const string BodyExample = $$"""{"chapters":{{ListExample}},"origin":"custom"}""";
+
+    /// <summary>The limit until a video's duration is known.</summary>
+    private const double MaxSeconds = 100 * 3600;
+
+    public static IServiceCollection AddChapters(this IServiceCollection services) =>
+        services.AddSingleton<ChapterStore>().AddSingleton<ChapterReader>().AddBodies(ChapterJson.Default);
+
+    public static void MapChapters(this IEndpointRouteBuilder routes)
+    {
+        var chapters = routes
+            .Tagged("Chapters", "Named parts of a video. Viewers get them with the public video.")
+            .MapGroup("/api/v1/videos/{videoId}/chapters")
+            .RequireAuthorization();
+        chapters
+            .MapGet("/", GetAsync)
+            .Describe("getChapters", "A video's chapters, and where they come from")
+            .Returns<ChaptersBody>(200, "The chapters.", BodyExample);
+        chapters
+            .MapPut("/", SetAsync)
+            .Describe("setChapters", "Set a video's chapters")
+            .Note("They replace those of the description and the file. An empty list turns chapters off.")
+            .Takes<ChaptersRequest>($$"""{"chapters":{{ListExample}}}""")
+            .Returns<ChaptersBody>(200, "The chapters.", BodyExample);
+        chapters
+            .MapDelete("/", ResetAsync)
+            .Describe("resetChapters", "Use the chapters of the description or the file again")
+            .Returns(204, "The custom chapters were removed.");
+    }
+
+    private static async Task<IResult> GetAsync(
+        string videoId,
+        Caller caller,
+        HttpRequest http,
+        VideoStore videos,
+        ChapterReader reader,
+        CancellationToken ct
+    ) =>
+        await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video
+            ? PlainJson.Answer(await reader.ReadAsync(video, VideoBody.Of(video, http).Duration, ct), ChapterJson.Default.ChaptersBody)
+            : Problems.UnknownVideo.ToResult();
+
+    private static async Task<IResult> SetAsync(
+        string videoId,
+        ChaptersRequest request,
+        Caller caller,
+        HttpRequest http,
+        VideoStore videos,
+        ChapterStore store,
+        ChapterReader reader,
+        CancellationToken ct
+    )
+    {
+        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
+        {
+            return Problems.UnknownVideo.ToResult();
+        }
+
+        var duration = VideoBody.Of(video, http).Duration;
+        if (Read(request, duration > 0 ? duration.Value : MaxSeconds, out var chapters) is { } refusal)
+        {
+            return Problems.InvalidField.ToResult(refusal);
+        }
+
+        return await store.SetAsync(video.Id, VideoChapter.Normalize(chapters), ct)
+            ? PlainJson.Answer(await reader.ReadAsync(video, duration, ct), ChapterJson.Default.ChaptersBody)
+            : Problems.UnknownVideo.ToResult();
+    }
+
+    private static async Task<IResult> ResetAsync(
+        string videoId,
+        Caller caller,
+        VideoStore videos,
+        ChapterStore store,
+        CancellationToken ct
+    ) =>
+        await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video && await store.SetAsync(video.Id, null, ct)
+            ? TypedResults.NoContent()
+            : Problems.UnknownVideo.ToResult();
+
+    /// <returns>Why the request is refused, or <see langword="null"/>.</returns>
+    private static string? Read(ChaptersRequest request, double duration, out List<VideoChapter> chapters)
+    {
+        chapters = [.. request.Chapters?.Select(each => new VideoChapter(each?.Start ?? -1, each?.Title?.Trim() ?? "")) ?? []];
+        if ((request.Chapters is null) == (request.Text is null))
+        {
+            return "Send either chapters or text.";
+        }
+
+        if (request.Text is { } text && ChapterText.Read(text, out chapters) is { } line)
+        {
+            return $"Line {line} is not a chapter. Write a time and a title, such as 4:05 Questions.";
+        }
+
+        HashSet<double> starts = [];
+        foreach (var (index, (start, title)) in chapters.Index())
+        {
+            var fault =
+                index >= VideoChapter.MaxCount ? $"exceeds the limit of {VideoChapter.MaxCount} chapters"
+                : title.Length is 0 or > VideoChapter.MaxTitleChars || !title.IsText()
+                    ? $"needs a title of 1 to {VideoChapter.MaxTitleChars} characters, without control characters"
+                : !(start >= 0 && start < duration) ? $"needs a start within the video's {duration:0.###} seconds"
+                : !starts.Add(Math.Round(start, 3)) ? "has the same start as another one"
+                : null;
+            if (fault is not null)
+            {
+                return $"Chapter {index + 1} {fault}.";
+            }
+        }
+
+        return null;
+    }
+}
