@@ -22,6 +22,9 @@ public static class WebClient
         );
         builder.WebHost.UseStaticWebAssets();
 
+        // Unless the project was published, as under ./run, the framework would otherwise send scripts and styles uncompressed.
+        builder.Configuration["ReloadStaticAssetsAtRuntime"] = "false";
+
         // 1. Common services, the platform's API, the visitor's session.
         builder.AddServiceDefaults(exception => exception is HttpRequestException);
         builder.Services.AddValidatedOptions<WebOptions>(WebOptions.Section);

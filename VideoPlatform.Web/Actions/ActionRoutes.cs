@@ -22,6 +22,7 @@ internal static class ActionRoutes
         own.MapModerationActions();
         MapStreams(own);
         own.MapAccountActions();
+        own.MapCourseActions();
         own.MapUserActions();
         own.MapGet("/events", EventsAsync);
         app.MapGet("/oembed", OEmbed.AnswerAsync);

@@ -18,6 +18,10 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
     public const string NodesPath = "/nodes/all",
         StoredPath = "/storage/overhead";
 
+    /// <summary>What a share link opens, and the header in which the page's script sends the link's secret.</summary>
+    public const string SharedPath = "/api/v1/public/shared",
+        ShareHeader = "X-Share-Link";
+
     private static readonly JsonSerializerOptions _snakeCase = new(JsonSerializerDefaults.Web)
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
@@ -49,6 +53,10 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
             return null;
         }
     }
+
+    /// <summary>Reads what a list leaves out of a video, with the token that the list gave.</summary>
+    public async Task<Video?> DetailsOfAsync(Video? listed) =>
+        listed is null ? null : await GetAsync<Video>($"/api/v1/public/videos/{listed.Id}?token={listed.Token}");
 
     /// <summary>Gets a token that plays a private video, or allows downloads.</summary>
     /// <returns><see langword="null"/> if this visitor cannot get one, or the video has no owner.</returns>
@@ -104,6 +112,11 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
             if (SessionCookie.Read(context) is { } token)
             {
                 request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
+            }
+
+            if (path == SharedPath)
+            {
+                request.Headers.Add(ShareHeader, Uri.EscapeDataString(context.Request.Headers[ShareHeader].ToString()));
             }
 
             request.ForwardClient(context);

@@ -37,6 +37,9 @@ public sealed record Video
     public TakedownInfo? Takedown { get; init; }
 
     public OwnerInfo? Owner { get; init; }
+    public AuthorInfo? Author { get; init; }
+    public IReadOnlyList<ChapterInfo> Chapters { get; init; } = [];
+    public double DescriptionShift { get; init; }
 
     public bool NeedsToken => Visibility is "private" or "internal";
 

@@ -2,6 +2,7 @@
 import { ask } from './ask.js';
 import { refresh, watchParts, watchVideos } from './live.js';
 import { more, renew, restart, watchEnds } from './paging.js';
+import { preparePlaylists } from './playlist.ts';
 import { post } from './post.js';
 import { t } from './texts.js';
 import { readable } from './times.js';
@@ -164,4 +165,6 @@ addEventListener('refreshed', () => {
 });
 if (document.querySelector('[data-chart]')) import('./chart.js');
 if (document.querySelector('[data-link]')) import('./link.ts');
+if (document.querySelector('[data-shared]')) import('./shared.ts');
+preparePlaylists();
 document.querySelectorAll('.toast:not(.bad)').forEach(element => setTimeout(() => element.remove(), 6000));

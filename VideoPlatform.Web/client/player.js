@@ -2,11 +2,15 @@
 import 'hls-video-element';
 import 'media-chrome';
 import 'media-chrome/menu';
+import { chapters } from './player/chapters.ts';
 import { failures } from './player/failures.js';
 import { keys } from './player/keys.js';
+import { moments } from './player/moments.ts';
+import { next } from './player/next.ts';
 import { position } from './player/position.js';
 import { quality } from './player/quality.js';
 import { statistics } from './player/statistics.js';
+import { token } from './player/token.ts';
 
 /** Prepares players that are new on the page. */
 export function start() {
@@ -18,10 +22,15 @@ function prepare(player) {
   player.setAttribute('aria-label', player.dataset.title);
   const video = player.querySelector('hls-video');
   const isLive = player.dataset.live !== undefined;
-  if (!isLive) position(video, `watch:${player.dataset.player}`);
   const show = hints(player.querySelector('.hint'));
+  if (!isLive) position(video, `watch:${player.dataset.player}`, () => show('resumed'));
   keys(player, video, show, statistics(player, video));
-  finish(player, video, failures(player, video));
+  const reload = failures(player, video);
+  finish(player, video, reload);
+  token(player, video, source => reload(undefined, source));
+  chapters(player, video);
+  moments(player, video);
+  next(player, video);
   quality(player, video);
   if (video.autoplay) startsAlone(video, () => show('muted'));
 

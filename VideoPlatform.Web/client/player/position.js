@@ -1,25 +1,34 @@
 import { keep, keptAt } from '../kept.js';
+import { linkedMoment } from './moments.ts';
 
 const days = 90;
 const margin = 10; // seconds from the beginning and from the end in which a video starts from its beginning
 
-/** Remembers where the visitor was in a video. */
-export function position(video, key) {
+/** Remembers where the visitor was in a video, and starts there unless the page's address names a moment. */
+export function position(video, key, onResumed) {
   forget();
   const kept = keptAt(key);
   video.addEventListener(
     'loadedmetadata',
     () => {
-      if (kept?.at > margin && kept.at < video.duration - margin) video.currentTime = kept.at;
+      const linked = linkedMoment();
+      if (linked < video.duration) video.currentTime = linked;
+      else if (kept?.at > margin && kept.at < video.duration - margin) {
+        video.currentTime = kept.at;
+        onResumed();
+      }
     },
     { once: true },
   );
   let last = 0;
-  video.addEventListener('timeupdate', () => {
-    if (Math.abs(video.currentTime - last) < 5) return;
+  const save = () => {
+    if (!video.currentTime || video.ended) return; // 0 also while a source is loading
     last = video.currentTime;
     keep(key, { at: last, on: Date.now() });
-  });
+  };
+  video.addEventListener('timeupdate', () => Math.abs(video.currentTime - last) >= 5 && save());
+  video.addEventListener('pause', save);
+  addEventListener('pagehide', () => video.paused || save());
   video.addEventListener('ended', () => keep(key, undefined));
 }
 

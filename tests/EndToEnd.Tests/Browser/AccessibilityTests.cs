@@ -8,12 +8,6 @@ namespace EndToEnd.Tests.Browser;
 [Trait("Category", "Browser")]
 public sealed class AccessibilityTests(Platform platform)
 {
-    private const string Check = """
-        async () => (await axe.run(document, { resultTypes: ['violations'] })).violations
-            .filter(rule => ['serious', 'critical'].includes(rule.impact))
-            .flatMap(rule => rule.nodes.map(node => `${rule.id} ${node.target} ${node.failureSummary}`))
-        """;
-
     private static readonly (int Width, int Height, ColorScheme Theme)[] _screens =
     [
         (1280, 800, ColorScheme.Light),
@@ -23,9 +17,6 @@ public sealed class AccessibilityTests(Platform platform)
     [Fact]
     public async Task Axe_finds_nothing_serious_and_no_page_is_wider_than_its_window()
     {
-        var folder = Repository.PathOf("tests/EndToEnd.Tests/Browser");
-        await NodePackages.InstallAsync(folder);
-        var axe = await File.ReadAllTextAsync(Path.Combine(folder, "node_modules/axe-core/axe.min.js"), Ct);
         using var account = await Account.NewAsync(platform);
         var video = await account.Http.UploadAsync(await Library.ShortClipAsync());
         await platform.EndsAsync(video, "READY");
@@ -70,17 +61,11 @@ public sealed class AccessibilityTests(Platform platform)
             foreach (var path in paths)
             {
                 await page.GotoAsync(path);
-                await page.EvaluateAsync(axe);
                 foreach (var (width, height, theme) in _screens)
                 {
                     await page.SetViewportSizeAsync(width, height);
                     await page.EmulateMediaAsync(new() { ColorScheme = theme, ReducedMotion = ReducedMotion.Reduce });
-                    findings.AddRange((await page.EvaluateAsync<string[]>(Check)).Select(found => $"{path} {width} {theme}: {found}"));
-                    var excess = await page.EvaluateAsync<int>("() => document.documentElement.scrollWidth - innerWidth");
-                    if (excess > 0)
-                    {
-                        findings.Add($"{path} {width}: {excess} pixels wider than the window");
-                    }
+                    findings.AddRange((await Axe.FindingsAsync(page)).Select(found => $"{path} {width} {theme}: {found}"));
                 }
             }
         }

@@ -1,0 +1,35 @@
+namespace VideoPlatform.Web.Api;
+
+/// <summary>A playlist as its owner sees it; for others only what they can watch.</summary>
+public sealed record PlaylistInfo
+{
+    public Guid Id { get; init; }
+    public string Title { get; init; } = "";
+    public string Description { get; init; } = "";
+    public string Visibility { get; init; } = "";
+    public IReadOnlyList<Guid> VideoIds { get; init; } = [];
+    public IReadOnlyList<Video> Videos { get; init; } = [];
+    public AuthorInfo? Author { get; init; }
+    public bool Editable { get; init; }
+
+    /// <returns>The next video that can be played.</returns>
+    public Video? After(Guid videoId) =>
+        Videos.SkipWhile(video => video.Id != videoId).Skip(1).FirstOrDefault(video => video.Source is not null);
+}
+
+public sealed record PlaylistList(IReadOnlyList<PlaylistInfo> Playlists, string? Next);
+
+public sealed record ShareLinkInfo(Guid Id, string Name, bool HasPassword, string? Url, string? Embed, DateTimeOffset ExpiresAt);
+
+public sealed record ShareLinkList(IReadOnlyList<ShareLinkInfo> ShareLinks);
+
+/// <summary>What a share link opens: one of the two.</summary>
+public sealed record SharedInfo(PlaylistInfo? Playlist, Video? Video);
+
+public sealed record AuthorInfo(Guid Id, string? DisplayName);
+
+public sealed record AuthorListing(string DisplayName, IReadOnlyList<PlaylistInfo> Playlists, IReadOnlyList<Video> Videos, string? Next);
+
+public sealed record ChapterInfo(double Start, string Title);
+
+public sealed record ChapterList(IReadOnlyList<ChapterInfo> Chapters, string Origin);

@@ -1,0 +1,18 @@
+import { keptAt } from './kept.js';
+import { t } from './texts.js';
+
+const watchedAt = (entry: HTMLElement): number => keptAt(`watch:${entry.dataset.entry}`)?.on ?? 0;
+
+/** Scrolls a playlist to its current video, and offers to continue the one that the viewer left last. */
+export function preparePlaylists(): void {
+  const current = document.querySelector<HTMLElement>('.entries [aria-current]');
+  current?.closest('.entries')?.scrollTo(0, current.offsetTop - current.offsetHeight);
+
+  const button = document.querySelector<HTMLAnchorElement>('[data-continue]');
+  const entries = [...document.querySelectorAll<HTMLAnchorElement>('[data-entry]')];
+  const [last] = entries.filter(watchedAt).sort((one, other) => watchedAt(other) - watchedAt(one));
+  if (!button || !last) return;
+  button.href = last.href;
+  button.lastElementChild?.replaceChildren(t('Continue watching'));
+  last.ariaCurrent = 'true';
+}
