@@ -35,6 +35,7 @@ public static class Problems
         "Unsupported format: send a file named .mp4, .avi, .mov, .mkv, .webm or .flv."
     );
     public static readonly Problem NotMedia = new("not-media", 415, "The file is not a supported video; see the detail.");
+    public static readonly Problem NotImage = new("not-image", 415, "The file is not a usable JPEG, PNG or WebP image.");
     public static readonly Problem EmptyFile = new("empty-file", 400, "The file is empty.");
     public static readonly Problem MalformedBody = new("malformed-body", 400, "The request body could not be read.");
     public static readonly Problem MalformedHeader = new("malformed-header", 400, "A request header could not be read.");
@@ -83,6 +84,7 @@ public static class Problems
     public static readonly Problem UnknownReport = new("unknown-report", 404, "There is no such open report.");
     public static readonly Problem UnknownVideo = new("unknown-video", 404, "There is no such video.");
     public static readonly Problem UnknownSegment = new("unknown-segment", 404, "There is no such segment.");
+    public static readonly Problem UnknownVersion = new("unknown-version", 404, "There is no such version, or it is no longer kept.");
     public static readonly Problem UnknownTrack = new("unknown-track", 404, "There is no such rendition.");
     public static readonly Problem UnknownRoute = new("unknown-route", 404, "There is no such resource.");
     public static readonly Problem UnknownLogin = new("unknown-login", 404, "There is no such login, or it has ended.");
@@ -115,6 +117,7 @@ public static class Problems
         409,
         "The current state does not allow this; see 'state' and 'allowed'."
     );
+    public static readonly Problem EditConflict = new("edit-conflict", 409, "The video cannot be edited in this way now; see the detail.");
     public static readonly Problem VideoTaken = new("video-taken", 409, "A file has already been uploaded for this video id.");
     public static readonly Problem EmailTaken = new("email-taken", 409, "An account with this email address already exists.");
     public static readonly Problem IdentityTaken = new(

@@ -14,6 +14,12 @@ public static class ObjectKeys
     /// <summary>The uploaded bytes, unchanged.</summary>
     public static string Source(Guid videoId) => $"{Video(videoId)}source";
 
+    /// <summary>Where an upload writes. A replacement goes directly under the prefix of the video that it is for.</summary>
+    public static string Upload(Guid id, Guid? replaces) => replaces is { } videoId ? $"{Source(videoId)}-{id:D}" : Source(id);
+
+    /// <summary>The prefix of the posters that the owner chose.</summary>
+    public static string Posters(Guid videoId) => $"{Video(videoId)}posters/";
+
     /// <summary>The last bytes of an unfinished upload, too few for a part.</summary>
     /// <param name="lockToken">The fencing token of the upload's lock. What is written after the lock was lost is never read.</param>
     /// <param name="offset">The upload's length, including these bytes.</param>
@@ -21,7 +27,7 @@ public static class ObjectKeys
 
     /// <summary>Whether an object holds uploaded bytes.</summary>
     public static bool IsUploaded(Guid videoId, string key) =>
-        key == Source(videoId) || key.StartsWith($"{Video(videoId)}tail/", StringComparison.Ordinal);
+        key.StartsWith(Source(videoId), StringComparison.Ordinal) || key.StartsWith($"{Video(videoId)}tail/", StringComparison.Ordinal);
 
     /// <summary>The outputs of jobs that make no version of the video, such as transcodes.</summary>
     public static string JobOutputs(Guid videoId) => $"{Outputs(videoId)}v0/";

@@ -54,6 +54,9 @@ public enum VideoTrigger
 
     /// <summary>A video whose processing was cancelled by its deletion is restored.</summary>
     RestoredUnfinished,
+
+    /// <summary>The upload was another video's new file, which that video has now. It never becomes a video itself.</summary>
+    HandedOver,
 }
 
 /// <summary>Defines all allowed transitions of a video.</summary>
@@ -92,6 +95,7 @@ public static class VideoLifecycle
                 new(State.Deleted, Trigger.Restored, State.Ready, "API, if the video was READY"),
                 new(State.Deleted, Trigger.RestoredFailed, State.Failed, "API, if the video was FAILED"),
                 new(State.Deleted, Trigger.RestoredUnfinished, State.Uploaded, "API, with a new job", "workers poll"),
+                new(State.Completing, Trigger.HandedOver, State.Deleted, "Upload.Api or upload recovery", "upload recovery"),
             ]
         );
 

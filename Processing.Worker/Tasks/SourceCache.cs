@@ -1,5 +1,3 @@
-using Lifecycle.Contracts.Storage;
-
 namespace Processing.Worker.Tasks;
 
 /// <summary>
@@ -12,13 +10,13 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
     private readonly Dictionary<string, Entry> _entries = [];
     private long _clock;
 
-    public Task<OpenSource> OpenAsync(Guid videoId, CancellationToken ct) => OpenKeyAsync(ObjectKeys.Source(videoId), ct);
+    public Task<OpenSource> OpenAsync(ClaimedTask task, CancellationToken ct) => OpenKeyAsync(task.SourceKey, ct);
 
     /// <summary>Opens the source for chunk and audio tasks: the plan's remuxed file if there is one, otherwise the uploaded file.</summary>
     public Task<OpenSource> OpenAsync(TaskContext context, TaskOutput<MediaPlan> plan, CancellationToken ct) =>
         plan.Result.Normalized is { } normalized
             ? OpenKeyAsync(context.Stored(normalized, plan.LeaseToken).Key, ct)
-            : OpenAsync(context.Task.VideoId, ct);
+            : OpenAsync(context.Task, ct);
 
     private async Task<OpenSource> OpenKeyAsync(string key, CancellationToken ct)
     {

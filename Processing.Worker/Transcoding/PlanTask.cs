@@ -24,13 +24,15 @@ public sealed class PlanTask(
     {
         var (task, scratch, progress, ct) = context;
         await faults.PassAsync(FaultPoint.TaskPlan, ct);
-        using var source = await sources.OpenAsync(task.VideoId, ct);
+        using var source = await sources.OpenAsync(task, ct);
         var settings = task.Job switch
         {
             JobKind.Ingest => JobSettings.Ingest(options),
             JobKind.Distribute => JobSettings.Distribute(options),
             _ => JobSettings.Transcode(options, await jobs.TranscodeConfigAsync(task, ct)),
         };
+        // Viewers have the old version until a later one is complete, so that needs no opening.
+        settings = settings with { Range = task.Range, OpeningSegments = task.Edit is null ? settings.OpeningSegments : 0 };
         var plan = await planner.PlanAsync(source.File, scratch, settings, progress, ct);
         await digest.AfterPlanAsync(task, plan, source.File, ct);
         await files.PutAsync(context, plan.Files);

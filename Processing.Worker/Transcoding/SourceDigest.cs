@@ -35,7 +35,7 @@ public sealed class SourceDigest(SourceDigests digests, TimeProvider time)
 
     private async Task HashWholeAsync(ClaimedTask task, SourceFile source, CancellationToken ct)
     {
-        if (await digests.IsMissingAsync(task.VideoId, ct))
+        if (await digests.IsMissingAsync(task, ct))
         {
             await source.FetchAllAsync(ct);
             await using var file = Open(source, BufferBytes);
@@ -45,7 +45,7 @@ public sealed class SourceDigest(SourceDigests digests, TimeProvider time)
 
     private async Task HashRangeAsync(ClaimedTask task, SourceFile source, ChunkExtent range, Task encoding, CancellationToken ct)
     {
-        if (!await digests.IsMissingAsync(task.VideoId, ct))
+        if (!await digests.IsMissingAsync(task, ct))
         {
             return;
         }

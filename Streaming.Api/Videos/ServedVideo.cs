@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Videos;
 using Streaming.Api.Delivery;
 using Streaming.Api.Edge;
@@ -24,14 +25,18 @@ public sealed class ServedVideo
     private readonly PrivatePlaylists? _private;
     private readonly ServedText? _multivariant;
     private readonly ServedText? _storyboard;
+    private readonly ServedVideo[] _kept;
 
-    private ServedVideo(Catalogue catalogue, string conformance, EdgeCopy? edge, PrivateMedia? media)
+    private ServedVideo(Catalogue catalogue, PublishedVideo video, EdgeCopy? edge, ServedVideo[] kept)
     {
-        From = new(catalogue.Version, edge?.Id, media);
+        var media = video.Private;
+        _kept = kept;
+        From = new(catalogue.Version, edge?.Id, media, video.Revision);
+        Range = video.Range;
         Extent = catalogue.Extent;
         IReadOnlyList<EdgePlace> places = edge is null ? [] : EdgeLayout.Of(catalogue);
         var firsts = places.DistinctBy(place => place.Object.Key).ToDictionary(place => place.Object.Key, place => place.First);
-        Conformance = new(conformance, "application/json");
+        Conformance = new(video.Conformance ?? "{}", "application/json");
         if (media is null)
         {
             var presentation = Presentation.Of(catalogue);
@@ -62,12 +67,13 @@ public sealed class ServedVideo
             }
         }
 
-        Poster = catalogue.Poster is { } poster ? new(poster) : null;
+        Poster = (video.Poster ?? catalogue.Poster) is { } poster ? new(poster) : null;
         StoryboardSprite = catalogue.Storyboard is { } storyboard ? new(storyboard.Sprite) : null;
 
         Weight =
             (_multivariant?.Weight ?? 0)
             + Conformance.Weight
+            + kept.Sum(old => old.Weight)
             + _playlists.Values.Sum(text => text.Weight)
             + ((long)_segments.Count * BytesPerSegment)
             + (places.Sum(place => (long)place.Count) * BytesPerChunk);
@@ -85,6 +91,8 @@ public sealed class ServedVideo
 
     public Extent Extent { get; }
 
+    public SourceRange Range { get; }
+
     /// <summary>Empty before the version is READY.</summary>
     public ServedText Conformance { get; }
 
@@ -96,19 +104,27 @@ public sealed class ServedVideo
     public long Weight { get; }
 
     public IEnumerable<string> Keys =>
-        _segments.Values.Concat(new[] { Poster, StoryboardSprite }.OfType<ServedObject>()).Select(served => served.Key);
+        _segments
+            .Values.Concat(new[] { Poster, StoryboardSprite }.OfType<ServedObject>())
+            .Select(served => served.Key)
+            .Concat(_kept.SelectMany(old => old.Keys));
 
     /// <exception cref="JsonException">A document is invalid.</exception>
-    public static ServedVideo Read(string catalogue, string conformance, EdgeCopy? edge, PrivateMedia? media) =>
-        new(
-            JsonSerializer.Deserialize(catalogue, MediaJson.Default.Catalogue) ?? throw new JsonException("The catalogue is null."),
-            conformance,
-            edge,
-            media
-        );
+    public static ServedVideo Read(PublishedVideo video, IEnumerable<KeptVersion> kept, EdgeCopy? edge)
+    {
+        var replaced = kept.Select(old => new ServedVideo(Parse(old.Catalogue), video with { Range = old.Range }, null, []));
+        return new(Parse(video.Catalogue!), video, edge, [.. replaced]);
+
+        static Catalogue Parse(string json) =>
+            JsonSerializer.Deserialize(json, MediaJson.Default.Catalogue) ?? throw new JsonException("The catalogue is null.");
+    }
 
     /// <param name="catalogue">What is finished of a version that is not READY.</param>
-    public static ServedVideo Early(Catalogue catalogue, PrivateMedia? media) => new(catalogue, "", null, media);
+    public static ServedVideo Early(Catalogue catalogue, PrivateMedia? media) =>
+        new(catalogue, new(VideoState.Processing, null, "", null, media), null, []);
+
+    /// <returns>This version or a replaced one, or <see langword="null"/> if it is not served.</returns>
+    public ServedVideo? At(int version) => version == From.Version ? this : Array.Find(_kept, old => old.From.Version == version);
 
     /// <summary>Whether it has this segment. Does not say who can load it.</summary>
     public bool Has(string segmentId) => _segments.ContainsKey(segmentId);

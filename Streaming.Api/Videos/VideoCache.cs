@@ -111,12 +111,55 @@ public sealed partial class VideoCache(
     /// <summary>Reads a cached video again and replaces it.</summary>
     public async Task RefreshAsync(Guid videoId, CancellationToken ct)
     {
-        Slot next = new();
-        if (_slots.TryGetValue(videoId, out var current) && await next.LoadOnce(this, videoId).WaitAsync(ct) is { Value: { } video })
+        // Of two concurrent reads, the one that ends second can be either the older or the newer. It reads again.
+        while (_slots.TryGetValue(videoId, out var current))
         {
-            _slots.TryUpdate(videoId, next, current);
-            Log.Refreshed(logger, videoId, video.From.Version);
+            Slot next = new();
+            if (await next.LoadOnce(this, videoId).WaitAsync(ct) is not { Value: { } video })
+            {
+                return;
+            }
+
+            if (_slots.TryUpdate(videoId, next, current))
+            {
+                segments.Remove(current.Video?.Keys.Except(video.Keys, StringComparer.Ordinal) ?? []);
+                Log.Refreshed(logger, videoId, video.From.Version);
+                return;
+            }
         }
+    }
+
+    /// <summary>
+    /// Finds a video after comparing its version with the database, for a player that has a manifest from a faster replica. Requests
+    /// share one small query at a time, because any client can name a version that does not exist.
+    /// </summary>
+    public async Task<Answer<ServedVideo>> FindLatestAsync(Guid videoId, CancellationToken ct)
+    {
+        if (_slots.TryGetValue(videoId, out var slot) && slot.Video is { From: var known })
+        {
+            var comparisons = LazyInitializer.EnsureInitialized(ref slot.Comparisons, () =>
+                new(TimeSpan.FromSeconds(options.Value.PlaylistReadSeconds), time)
+            );
+            if (!await comparisons.RunAsync(within => CatchUpAsync(videoId, within), static _ => false).WaitAsync(ct))
+            {
+                return new(null, Problems.Unavailable.ToResult(retryAfterSeconds: UnavailableRetrySeconds), known.Private);
+            }
+        }
+
+        return await FindAsync(videoId, ct);
+    }
+
+    private async Task<bool> CatchUpAsync(Guid videoId, CancellationToken ct)
+    {
+        var latest = (await store.ServedAmongAsync([videoId], ct)).GetValueOrDefault(videoId)?.Version;
+        if (IsBehind())
+        {
+            await RefreshAsync(videoId, ct);
+        }
+
+        return !IsBehind();
+
+        bool IsBehind() => _slots.TryGetValue(videoId, out var slot) && slot.Video?.From.Version < latest;
     }
 
     private async Task<Answer<ServedVideo>> LoadAsync(Guid videoId, Slot slot)
@@ -130,12 +173,11 @@ public sealed partial class VideoCache(
             var answer = await retries.ExecuteAsync(async ct => await store.PublishedAsync(videoId, ct), within.Token) switch
             {
                 null => Unknown,
-                { State: VideoState.Ready, Catalogue: { } catalogue } ready => new(
+                { State: VideoState.Ready, Catalogue: not null } ready => new(
                     ServedVideo.Read(
-                        catalogue,
-                        ready.Conformance ?? "{}",
-                        ready.EdgeCopy is { } copyId ? edge.Open(copyId) : null,
-                        ready.Private
+                        ready,
+                        ready.Revision == 0 ? [] : await retries.ExecuteAsync(async ct => await store.KeptAsync(videoId, ct), within.Token),
+                        ready.EdgeCopy is { } copyId ? edge.Open(copyId) : null
                     ),
                     null,
                     ready.Private
@@ -220,6 +262,7 @@ public sealed partial class VideoCache(
         public volatile ServedVideo? Video;
 
         public long LastUsed;
+        public SharedRead<bool>? Comparisons;
 
         public Task<Answer<ServedVideo>> LoadOnce(VideoCache cache, Guid videoId)
         {

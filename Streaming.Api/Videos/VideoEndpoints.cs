@@ -19,7 +19,13 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
         MapRead(
             "/manifest/{track}",
             (context, video, grant) =>
-                SendAsync(context, video, video.FindPlaylist(context.TrackName(), grant), grant, Problems.UnknownTrack),
+                SendAsync(
+                    context,
+                    video,
+                    video.FindPlaylist(VersionedName.Parse(context.TrackName()).Rest, grant),
+                    grant,
+                    Problems.UnknownTrack
+                ),
             IsEarly
         );
         MapRead(
@@ -63,6 +69,7 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
                     : canBeEarly?.Invoke(context) == true
                         ? await early.FindAsync(videoId, context.Request.RouteValues["segmentId"] as string, context.RequestAborted)
                     : await videos.FindAsync(videoId, context.RequestAborted);
+                answer = await ChooseVersionAsync(context, videoId, answer);
                 PlaybackGrant? grant = null;
                 if (answer.Private is { } media)
                 {
@@ -72,6 +79,26 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
 
                 await (answer.Value is { } video ? send(context, video, grant) : RefuseAsync(context, answer));
             });
+    }
+
+    /// <summary>Keeps a player with the version that its manifest had, whether this replica serves a later or an earlier one.</summary>
+    private async ValueTask<Answer<ServedVideo>> ChooseVersionAsync(HttpContext context, Guid videoId, Answer<ServedVideo> answer)
+    {
+        var values = context.Request.RouteValues;
+        if (answer.Value is not { } known || (values["segmentId"] ?? values["track"]) is not string name)
+        {
+            return answer;
+        }
+
+        var version = VersionedName.Parse(name).Version;
+        if (version > known.From.Version && known.Extent == Extent.Whole)
+        {
+            answer = await videos.FindLatestAsync(videoId, context.RequestAborted);
+        }
+
+        return answer.Value?.At(version ?? 1) is { } chosen ? answer with { Value = chosen }
+            : answer.Value is null || version is null ? answer
+            : new(null, (values.ContainsKey("track") ? Problems.UnknownTrack : Problems.UnknownSegment).ToResult(), answer.Private);
     }
 
     /// <summary>

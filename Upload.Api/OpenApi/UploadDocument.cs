@@ -27,6 +27,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ["entryId"] = ("The entry's id.", Problems.UnknownDeadLetter),
         ["uploadId"] = ("The upload's id.", Problems.UnknownUpload),
         ["partNumber"] = ("1 to the upload's total_parts.", null),
+        ["version"] = ("The version's number.", Problems.UnknownVersion),
         ["webhookId"] = ("The webhook's id.", Problems.UnknownWebhook),
         ["deliveryId"] = ("The delivery's id.", Problems.UnknownDelivery),
         ["sessionId"] = ("The upload_session_id from the response to the upload.", Problems.UnknownUpload),
@@ -53,7 +54,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
             _inPaths[name].Description,
             name switch
             {
-                "partNumber" => typeof(int),
+                "partNumber" or "version" => typeof(int),
                 "name" or "streamId" => typeof(string),
                 _ => typeof(Guid),
             }

@@ -74,6 +74,12 @@ internal sealed class SentFields(HttpContext context)
     public string? Read(UploadToken? token, out UploadFields fields)
     {
         fields = token?.Fields ?? UploadFields.None;
+        if (token?.Replaces is not null)
+        {
+            Discard();
+            return null;
+        }
+
         var visibility = _texts.GetValueOrDefault("visibility");
         if (_hasTwoVisibilities)
         {

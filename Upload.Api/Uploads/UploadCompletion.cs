@@ -1,5 +1,4 @@
 using Amazon.Runtime;
-using Lifecycle.Contracts.Storage;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Objects;
 
@@ -37,7 +36,10 @@ internal sealed partial class UploadCompletion(
     public async Task<ProblemResult?> CompleteAsync(UploadSession session, CancellationToken ct)
     {
         // S3's list decides: a replica can die between storing a part and writing its row.
-        if (session is { IsOpen: true, S3UploadId: { } s3Upload } && await ListPartsAsync(session.VideoId, s3Upload, ct) is { } stored)
+        if (
+            session is { IsOpen: true, S3UploadId: { } s3Upload }
+            && await ListPartsAsync(session.VideoId, session.SourceKey, s3Upload, ct) is { } stored
+        )
         {
             if (MissingOf(session, stored) is { } missing)
             {
@@ -88,7 +90,7 @@ internal sealed partial class UploadCompletion(
         {
             var isWhole = parts is null
                 ? await CompleteObjectAsync(videoId, s3UploadId, bytes, within.Token)
-                : await objects.CompleteUploadAsync(ObjectKeys.Source(videoId), s3UploadId!, parts, within.Token);
+                : await objects.CompleteUploadAsync(await uploads.SourceKeyAsync(videoId, within.Token), s3UploadId!, parts, within.Token);
             if (!isWhole)
             {
                 return false;
@@ -109,10 +111,10 @@ internal sealed partial class UploadCompletion(
     /// <returns><see langword="true"/> if the object exists and has <paramref name="bytes"/> bytes.</returns>
     public async Task<bool> CompleteObjectAsync(Guid videoId, string? s3UploadId, long bytes, CancellationToken ct)
     {
-        var key = ObjectKeys.Source(videoId);
+        var key = await uploads.SourceKeyAsync(videoId, ct);
         if (
             s3UploadId is not null
-            && await ListPartsAsync(videoId, s3UploadId, ct) is { Count: > 0 } parts
+            && await ListPartsAsync(videoId, key, s3UploadId, ct) is { Count: > 0 } parts
             && parts.Sum(part => part.Bytes) == bytes
         )
         {
@@ -123,8 +125,8 @@ internal sealed partial class UploadCompletion(
         return await objects.SizeAsync(key, ct) == bytes;
     }
 
-    private Task<IReadOnlyList<UploadedPart>?> ListPartsAsync(Guid videoId, string s3UploadId, CancellationToken ct) =>
-        objects.ListPartsAsync(ObjectKeys.Source(videoId), s3UploadId, number => sessions.ETagOfPartAsync(videoId, number, ct), ct);
+    private Task<IReadOnlyList<UploadedPart>?> ListPartsAsync(Guid videoId, string key, string s3UploadId, CancellationToken ct) =>
+        objects.ListPartsAsync(key, s3UploadId, number => sessions.ETagOfPartAsync(videoId, number, ct), ct);
 
     /// <returns>A text about the missing parts, or <see langword="null"/> if all parts are stored.</returns>
     private static string? MissingOf(UploadSession session, IReadOnlyList<UploadedPart> stored)

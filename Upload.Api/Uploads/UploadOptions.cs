@@ -88,7 +88,10 @@ public sealed class PartOptions
     /// <summary>The ffprobe that inspects uploaded files: a name on the PATH, or a path.</summary>
     public string FfprobePath { get; set; } = "ffprobe";
 
-    internal FfmpegPrograms Programs => FfmpegPrograms.OnPath with { Ffprobe = FfprobePath };
+    /// <summary>The ffmpeg that makes posters.</summary>
+    public string FfmpegPath { get; set; } = "ffmpeg";
+
+    internal FfmpegPrograms Programs => new(FfmpegPath, FfprobePath) { MemoryBytes = 2L << 30 };
 
     public int PartBytes(long total) => ObjectStore.PartBytesOf(total, ChunkSize);
 }

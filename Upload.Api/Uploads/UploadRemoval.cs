@@ -37,7 +37,7 @@ internal sealed partial class UploadRemoval(UploadStore uploads, ObjectStore obj
             return; // another process has taken over, and a client may already have used the id for a new upload
         }
 
-        await objects.AbortUploadsAsync(ObjectKeys.Source(videoId), ct);
+        await objects.AbortUploadsAsync(await uploads.SourceKeyAsync(videoId, ct), ct);
         await objects.DeleteAsync(keys, ct);
         await uploads.DeleteRowAsync(videoId, ct);
     }

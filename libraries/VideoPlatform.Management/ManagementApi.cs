@@ -6,6 +6,7 @@ using Lifecycle.Store.Webhooks;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Audit;
 using VideoPlatform.Management.Authors;
+using VideoPlatform.Management.Editing;
 using VideoPlatform.Management.Events;
 using VideoPlatform.Management.Jobs;
 using VideoPlatform.Management.Limiting;
@@ -26,6 +27,7 @@ public static class ManagementApi
     public static IServiceCollection AddManagement(this IServiceCollection services)
     {
         services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddJobStore().AddWebhookStore().AddMonitoringStore();
+        services.AddEditing();
         services.AddModeration().AddUsage().AddAudit();
         services.AddChapters().AddAuthors().AddPlaylists().AddShareLinks();
         services.AddBodies(AccountJson.Default, VideoJson.Default, PlaybackBodyJson.Default, JobBodyJson.Default, WebhookBodyJson.Default);
@@ -45,6 +47,7 @@ public static class ManagementApi
     {
         routes.MapAccounts();
         routes.MapVideos();
+        routes.MapEditing();
         routes.MapPublicVideos();
         routes.MapPrivatePlayback();
         routes.MapChapters();

@@ -162,6 +162,8 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         ) with
         {
             Niceness = plan.HasOpening ? NicenessBesideOpening : FfmpegSandbox.DefaultNiceness,
+            // ffmpeg reports no progress while it decodes what a trim skips, which takes less than a tenth of its length.
+            StallTimeout = TimeSpan.FromSeconds(plan.Settings.StallTimeoutSeconds + (plan.Settings.Range.Start / 10)),
         };
     }
 

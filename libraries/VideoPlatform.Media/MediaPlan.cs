@@ -117,6 +117,9 @@ public sealed record SourceInfo(
 
     /// <summary>In source time; <see langword="null"/> if the file has none.</summary>
     public IReadOnlyList<VideoChapter>? Chapters { get; init; }
+
+    /// <summary>The whole length of a trimmed source. <see cref="DurationSeconds"/> is then that of the part.</summary>
+    public double? UntrimmedSeconds { get; init; }
 }
 
 /// <summary>What becomes of each part of the source, and the figures that the output is compared with.</summary>
@@ -148,6 +151,9 @@ public sealed record VideoPlan
     public required long EndTicks { get; init; }
 
     public StoryboardPlan? Storyboard { get; init; }
+
+    /// <summary>Set if the video is trimmed.</summary>
+    public KeptFrames? Kept { get; init; }
 
     public static double SecondsOf(long ticks) => (double)ticks / Timescale;
 
@@ -203,6 +209,9 @@ public sealed record PictureFormat(
     /// <summary>Set if the source has more than 60 frames a second.</summary>
     public FrameGrid? Grid { get; init; }
 }
+
+/// <summary>The times of the first and the last frame that a trim keeps, in source ticks.</summary>
+public sealed record KeptFrames(long First, long Last);
 
 public sealed record CropPlan(int Width, int Height, int Left, int Top);
 

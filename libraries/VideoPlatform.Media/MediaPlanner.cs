@@ -229,7 +229,12 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             Audio = audio,
             Chunks = [],
         };
-        plan = stream is null ? plan : WithVideo(plan, probe, source.Samples!, index.Frames!, origin + soundEnd);
+        if (settings.Trims)
+        {
+            plan = TrimPlanner.Plan(plan);
+            soundEnd = (long)Math.Round(plan.DurationSeconds * VideoPlan.Timescale);
+        }
+        plan = stream is null ? plan : WithVideo(plan, probe, source.Samples!, index.Frames!, plan.OriginTicks + soundEnd);
         return plan with { Account = new SourceAccountant(source, plan).Account() };
     }
 
@@ -240,7 +245,8 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var picture = PicturePlanner.Plan(probe, samples, frames);
         // A matrix that only some frames carry restarts the filters, as a new size does.
         var restarts = picture.ChangesSize || (samples.Matrices.Count > 0 && probe.RawOf(stream).Side("displaymatrix") is null);
-        var shown = frames.On(picture.Grid).Shown(origin, soundEnd, restarts ? null : settings.SegmentSeconds);
+        var kept = settings.Trims ? frames.On(picture.Grid).Within(origin, soundEnd) : frames.On(picture.Grid);
+        var shown = kept.Shown(origin, soundEnd, restarts ? null : settings.SegmentSeconds);
         var end = shown.End - origin;
         var rate = picture.Grid is { } grid ? Math.Round(VideoPlan.Timescale / grid.Step, 3) : Math.Min(frames.Rate(), FrameTimes.MaxRate);
         var video = new VideoPlan
@@ -253,6 +259,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             Renditions = LadderPlanner.Plan(picture.Width, picture.Height, rate, settings),
             Segments = SegmentPlanner.Plan(shown, origin, settings.SegmentSeconds),
             EndTicks = end,
+            Kept = settings.Trims ? new(kept.First, kept.Ticks[^1]) : null,
             Storyboard = StoryboardPlanner.Plan(VideoPlan.SecondsOf(end), picture, settings),
         };
         var pixels = (long)stream.Size.Width * stream.Size.Height;

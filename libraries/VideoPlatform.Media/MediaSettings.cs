@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+using Lifecycle.Contracts.Media;
 using VideoPlatform.Media.Encoders;
 
 namespace VideoPlatform.Media;
@@ -19,6 +21,14 @@ public sealed record MediaSettings
     /// disables this.
     /// </summary>
     public int OpeningSegments { get; init; }
+
+    /// <summary>The part of the source that is encoded.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public SourceRange Range { get; init; }
+
+    internal bool Trims => Range != SourceRange.Whole;
+
+    internal long SkippedTicks => (long)Math.Round(Range.Start * VideoPlan.Timescale);
 
     /// <summary>ffmpeg's name of the video encoder of <see cref="DefaultEncoding"/>.</summary>
     public string VideoCodec { get; init; } = "libx264";

@@ -14,7 +14,8 @@ public sealed record SourceFacts(
     [property: JsonPropertyName("videoCodec")] string? VideoCodec,
     int Width,
     int Height,
-    IReadOnlyList<MediaWarning>? Warnings = null
+    IReadOnlyList<MediaWarning>? Warnings = null,
+    [property: JsonPropertyName("untrimmedSeconds")] double? UntrimmedSeconds = null
 );
 
 /// <summary>

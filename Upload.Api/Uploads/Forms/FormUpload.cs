@@ -144,7 +144,9 @@ internal sealed partial class FormUpload(
             form.Fields.Discard();
         }
 
-        return problem is null ? await AnswerAsync(file.Api, held?.VideoId ?? video.Id, form.Request, ct) : problem.ToResult();
+        return problem is null
+            ? await AnswerAsync(file.Api, video.Token?.Replaces ?? held?.VideoId ?? video.Id, form.Request, ct)
+            : problem.ToResult();
     }
 
     /// <summary>Reads the body of a repeated request, because only the same body gets the first answer again.</summary>

@@ -42,7 +42,7 @@ internal sealed class SourceUpload(
         {
             var early = FieldsOf(form, file, video); // refuses before the transfer, if the fields precede the file
             await uploads.CheckRoomAsync(video.OwnerId, form.Length, ct);
-            var use = video.Token is { } issued ? new UploadTokenUse(issued.Id, TimeSpan.Zero) : null;
+            var use = video.Token is { } issued ? new UploadTokenUse(issued.Id, TimeSpan.Zero, issued.Replaces) : null;
             token = await uploads.BeginAsync(
                 video.Id,
                 video.OwnerId,
@@ -63,7 +63,7 @@ internal sealed class SourceUpload(
                 return file.Api.StorageFailure;
             }
 
-            var objectKey = ObjectKeys.Source(video.Id);
+            var objectKey = ObjectKeys.Upload(video.Id, use?.Replaces);
             var s3Upload = await objects.BeginUploadAsync(objectKey, ct);
             if (!await uploads.NoteS3UploadAsync(video.Id, token, s3Upload, ct))
             {

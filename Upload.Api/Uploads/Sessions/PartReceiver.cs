@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Amazon.S3;
-using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -62,7 +61,7 @@ internal sealed class PartReceiver(UploadSessions sessions, ObjectStore objects,
     {
         try
         {
-            await objects.PutPartAsync(ObjectKeys.Source(session.VideoId), session.S3UploadId!, number, body.Open(), body.Length, ct);
+            await objects.PutPartAsync(session.SourceKey, session.S3UploadId!, number, body.Open(), body.Length, ct);
         }
         catch (AmazonS3Exception exception) when (exception.ErrorCode == "NoSuchUpload")
         {

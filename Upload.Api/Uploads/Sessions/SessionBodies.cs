@@ -43,7 +43,7 @@ public sealed record SessionBody(
             StatusOf(session.State),
             session.ExpiresAt,
             session.Received,
-            VideoLifecycle.IsVisible(session.State) ? session.VideoId : null,
+            VideoLifecycle.IsVisible(session.State) ? session.TargetId : null,
             parts is null ? null : [.. parts.Select(UploadedPartBody.Of)]
         );
 

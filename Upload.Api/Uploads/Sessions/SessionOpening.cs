@@ -98,12 +98,12 @@ internal sealed class SessionOpening(
         );
         var isPartial = request.Kind == UploadKind.Partial;
         // A finished upload can be queried for as long as it could take.
-        var use = request.Token is { } issued ? new UploadTokenUse(issued.Id, 2 * options.Value.SessionLife) : null;
+        var use = request.Token is { } issued ? new UploadTokenUse(issued.Id, 2 * options.Value.SessionLife, issued.Replaces) : null;
         var token = await uploads.BeginAsync(session.VideoId, request.OwnerId, null, request.FileName, isPartial, use, request.Fields, ct);
         var outcome = OpenOutcome.TakenOver;
         try
         {
-            var s3Upload = await objects.BeginUploadAsync(ObjectKeys.Source(session.VideoId), ct);
+            var s3Upload = await objects.BeginUploadAsync(ObjectKeys.Upload(session.VideoId, use?.Replaces), ct);
             var life = options.Value.SessionLife;
             // A final upload is created in one request, which renews a short lease.
             var lease = request.Kind == UploadKind.Final ? uploads.Lease : life;

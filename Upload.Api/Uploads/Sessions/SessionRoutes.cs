@@ -217,7 +217,7 @@ public static class SessionRoutes
             return PlainJson.Answer(SentVideoBody.Of(session), UploadTokenJson.Default.SentVideoBody);
         }
 
-        return await videos.FindAsync(session.VideoId, ct) is { } video
+        return await videos.FindAsync(session.TargetId, ct) is { } video
             ? PlainJson.Answer(await inspection.AnswerAsync(video, request, ct), VideoJson.Default.VideoBody)
             : Problems.UnknownUpload.ToResult();
     }

@@ -6,6 +6,7 @@ namespace Upload.Api.Uploads.Tokens;
 /// <param name="ExpiresIn">Seconds in which an upload can begin, 60 to 604800. Default: 3600.</param>
 /// <param name="Title">The video's title. Default: from the file name.</param>
 /// <param name="Visibility">public, unlisted, internal or private. The token's holder can only choose a narrower one.</param>
+/// <param name="Replaces">The id of one of your ready videos. The upload becomes its new file, and all its fields stay.</param>
 [StrictBody]
 public sealed record UploadTokenRequest(
     long? MaxBytes = null,
@@ -13,7 +14,8 @@ public sealed record UploadTokenRequest(
     [property: Field(FieldSyntax.Trimmed)] string? Title = null,
     [property: Field(FieldSyntax.Keyword)] string? Visibility = null,
     string? Description = null,
-    [property: Field(FieldSyntax.CommaList)] IReadOnlyList<string?>? Tags = null
+    [property: Field(FieldSyntax.CommaList)] IReadOnlyList<string?>? Tags = null,
+    [property: Field(FieldSyntax.Trimmed)] string? Replaces = null
 );
 
 /// <param name="Token">The token. Only the response that creates it contains it and the two addresses.</param>
@@ -30,7 +32,8 @@ public sealed record UploadTokenBody(
     string? Description,
     IReadOnlyList<string>? Tags,
     string? UploadUrl,
-    string? TusUrl
+    string? TusUrl,
+    Guid? Replaces
 )
 {
     public static UploadTokenBody Of(UploadToken token) =>
@@ -41,11 +44,12 @@ public sealed record UploadTokenBody(
             token.ExpiresAt,
             token.MaxBytes,
             token.Fields.Title,
-            token.Fields.Visibility,
+            token.Replaces is null ? token.Fields.Visibility : null,
             token.Fields.Description,
             token.Fields.Tags,
             null,
-            null
+            null,
+            token.Replaces
         );
 
     /// <param name="origin">The origin of the request, to which clients can send uploads too.</param>
@@ -65,7 +69,7 @@ public sealed record UploadTokensBody(IReadOnlyList<UploadTokenBody> UploadToken
 /// <param name="Status">Always pending.</param>
 public sealed record SentVideoBody(Guid Id, string? Filename, long Size, string Status)
 {
-    public static SentVideoBody Of(UploadSession session) => new(session.VideoId, session.FileName, session.TotalBytes, "pending");
+    public static SentVideoBody Of(UploadSession session) => new(session.TargetId, session.FileName, session.TotalBytes, "pending");
 }
 
 [JsonSourceGenerationOptions(

@@ -1,4 +1,6 @@
+using Lifecycle.Store.Versions;
 using Microsoft.AspNetCore.Diagnostics;
+using VideoPlatform.Management.Editing;
 using VideoPlatform.Management.Videos;
 
 namespace Upload.Api.Uploads.Tokens;
@@ -44,6 +46,7 @@ public static class UploadTokenRoutes
                 """{"max_bytes":1073741824,"expires_in":3600,"title":"Application of Jane Doe","visibility":"private"}""",
                 optional: true
             )
+            .Fails(Problems.UnknownVideo, Problems.NotReady, Problems.EditConflict)
             .Returns<UploadTokenBody>(201, "The token. Only this response contains it.")
             .WithExample(
                 $$"""
@@ -67,6 +70,7 @@ public static class UploadTokenRoutes
         HttpRequest http,
         Caller caller,
         UploadTokens tokens,
+        VersionStore versions,
         IOptions<UploadOptions> options,
         CancellationToken ct
     )
@@ -77,12 +81,24 @@ public static class UploadTokenRoutes
             return Problems.InvalidField.ToResult(rule);
         }
 
+        var replaces = request.Replaces is null ? default(Guid?) : Guid.Parse(request.Replaces);
+        if (replaces is { } videoId)
+        {
+            if ((await versions.CanReplaceAsync(videoId, caller.UserId, ct)).Refusal() is { } refusal)
+            {
+                return refusal;
+            }
+
+            request = request with { Visibility = "private" }; // for a replica of release 09ba5978, which would make a new video
+        }
+
         var (secret, hash) = UploadTokenAccess.NewSecret();
         var token = await tokens.CreateAsync(
             caller.UserId,
             hash,
             request.MaxBytes ?? options.Value.MaxBytes,
             new(request.Title, request.Description, request.Tags is null ? null : VideoPatch.ReadTags(request.Tags), request.Visibility),
+            replaces,
             TimeSpan.FromSeconds(request.ExpiresIn ?? DefaultSeconds),
             options.Value.MaxTokens,
             ct
@@ -124,5 +140,8 @@ public static class UploadTokenRoutes
         : request.Description is { } description && !VideoPatch.IsDescription(description) ? VideoPatch.DescriptionRule
         : request.Tags is { } tags && VideoPatch.ReadTags(tags) is null ? VideoPatch.TagRule
         : request.Visibility is { } visibility && !VideoPatch.Visibilities.Contains(visibility) ? VideoPatch.VisibilityRule
+        : request.Replaces is { } id && !Guid.TryParseExact(id, "D", out _) ? "replaces must be the id of a video."
+        : request is { Replaces: not null } and not { Title: null, Description: null, Tags: null, Visibility: null }
+            ? "A replacement keeps the video's title, description, tags and visibility. Change them with PATCH."
         : null;
 }

@@ -157,14 +157,7 @@ internal sealed class TusPatch(UploadSession session, long token, TusStores stor
     {
         try
         {
-            await stores.Objects.PutPartAsync(
-                ObjectKeys.Source(session.VideoId),
-                session.S3UploadId!,
-                number,
-                part.Open(),
-                part.Length,
-                within.Token
-            );
+            await stores.Objects.PutPartAsync(session.SourceKey, session.S3UploadId!, number, part.Open(), part.Length, within.Token);
         }
         catch (AmazonS3Exception exception) when (exception.ErrorCode == "NoSuchUpload")
         {

@@ -135,7 +135,7 @@ public static class TusRoutes
 
         if (session.Kind != UploadKind.Partial)
         {
-            response.Headers[TusHeaders.VideoId] = session.VideoId.ToString();
+            response.Headers[TusHeaders.VideoId] = session.TargetId.ToString();
         }
     }
 

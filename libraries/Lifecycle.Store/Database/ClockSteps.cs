@@ -24,7 +24,7 @@ public sealed partial class ClockSteps(LifecycleDatabase database, ILogger<Clock
         ("upload_sessions", "lock_until"),
         ("rate_buckets", "full_at"),
         ("rate_buckets", "seen_at"),
-        ("sweeps", "due"),
+        ("all_sweeps", "due"),
     ];
 
     public async Task PassAsync(CancellationToken ct)

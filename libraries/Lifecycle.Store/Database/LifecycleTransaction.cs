@@ -146,7 +146,7 @@ public sealed class LifecycleTransaction(
     public Task SweepAsync(Guid videoId, CancellationToken ct) =>
         connection.ExecuteAsync(
             """
-            insert into sweeps (video_id, due) select id, now() + after
+            insert into all_sweeps (video_id, due) select id, now() + after
             from videos,
                 unnest($2 || case when state = 'DELETED' or visibility = 'private' then $3 else '{}'::interval[] end) as sweep (after)
             where id = $1 on conflict do nothing

@@ -34,11 +34,12 @@ public sealed record ServedVersion(bool Poster, bool Storyboard, IReadOnlyList<R
 /// <param name="Height">0 if there is no video track.</param>
 public sealed record VideoFile(Guid JobId, string ContentType, long Bytes, int Height)
 {
-    /// <summary>SQL: the files of video <c>v</c> as JSON. An HLS output is no single file.</summary>
+    /// <summary>SQL: the files of video <c>v</c> that match version <c>p</c>, as JSON. An HLS output is no single file.</summary>
     internal const string Sql = """
         (select jsonb_agg(jsonb_build_object('jobId', j.id, 'contentType', j.output #> '{files,0,contentType}',
             'bytes', j.output #> '{files,0,bytes}', 'height', j.output -> 'height') order by j.sequence)::text
          from (select id, sequence, output from jobs where video_id = v.id and kind = 'transcode' and state = 'completed'
+             and (source_key, range_start, range_end) is not distinct from (v.source_key, coalesce(p.range_start, 0), p.range_end)
              and config ->> 'outputFormat' <> 'hls' and output #> '{files,0}' is not null order by sequence desc limit 100) j)
         """;
 

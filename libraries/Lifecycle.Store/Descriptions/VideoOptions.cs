@@ -26,4 +26,8 @@ public sealed class VideoOptions
     /// <summary>How long an admin can restore a video that was taken down. Its files stay until then.</summary>
     [Range(0, 3650, ErrorMessage = "Videos:TakedownDays must be between 0 and 3650; 0 deletes the files immediately.")]
     public double TakedownDays { get; set; } = 30;
+
+    /// <summary>How long a replaced version is kept, in addition to its own duration.</summary>
+    [Range(0, 24 * 30, ErrorMessage = "Videos:OldVersionHours must be between 0 and 720.")]
+    public double OldVersionHours { get; set; } = 6;
 }

@@ -13,15 +13,17 @@ public sealed record ReferencedObject(string Key, long Bytes, string? Sha256);
 /// </param>
 /// <param name="Finished">Prefixes of finished tasks whose jobs can still need their files.</param>
 /// <param name="Running">Prefixes that running tasks write to.</param>
+/// <param name="Spared">Keys that are neither deleted nor backed up: unfinished uploads, and replaced versions with their files.</param>
 public sealed record VideoObjects(
     Guid VideoId,
     VideoState State,
     IReadOnlyList<ReferencedObject> Objects,
     IReadOnlyList<string> Finished,
-    IReadOnlyList<string> Running
+    IReadOnlyList<string> Running,
+    IReadOnlyList<string> Spared
 )
 {
-    private readonly HashSet<string> _keys = [.. Objects.Select(stored => stored.Key), ObjectKeys.Source(VideoId)];
+    private readonly HashSet<string> _keys = [.. Objects.Select(stored => stored.Key), .. Spared];
 
     /// <summary>Whether an object of the video must be kept.</summary>
     public bool Needs(string key) =>
@@ -65,19 +67,26 @@ public static class ObjectReferences
             row => row.GetString(0),
             ct
         );
+        // to_jsonb reads columns that can be missing: a backup before an upgrade has the earlier schema.
         var video = await connection.FirstAsync(
             """
             select v.state, v.source_bytes, encode(v.source_sha256, 'hex'), p.catalogue::text,
-                exists (select from restorable_videos r where r.video_id = v.id)
+                exists (select from restorable_videos r where r.video_id = v.id),
+                to_jsonb(v) ->> 'source_key', to_jsonb(v) ->> 'is_edited'
             from videos v left join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1
             """,
             [videoId],
             row => new
             {
                 State = VideoLifecycle.Table.Parse(row.GetString(0)),
-                Source = new ReferencedObject(ObjectKeys.Source(videoId), row.GetNullable<long?>(1) ?? 0, row.GetNullable<string>(2)),
+                Source = new ReferencedObject(
+                    row.GetNullable<string>(5) ?? ObjectKeys.Source(videoId),
+                    row.GetNullable<long?>(1) ?? 0,
+                    row.GetNullable<string>(2)
+                ),
                 Catalogue = row.GetNullable<string>(3),
                 IsRestorable = row.GetBoolean(4),
+                IsEdited = row.GetNullable<string>(6) == "true",
             },
             ct
         );
@@ -109,12 +118,15 @@ public static class ObjectReferences
         }
 
         stored.AddRange(early.SelectMany(ObjectsOf).DistinctBy(each => each.Key));
+        var edited = video.IsEdited ? await EditedObjects.ReadAsync(connection, videoId, ct) : [];
+        stored.AddRange(edited.Where(each => each.IsNeeded && each.Object.Key != video.Source.Key).Select(each => each.Object));
         return new(
             videoId,
             video.State,
             stored,
             [.. leases.Where(lease => lease.IsFinished).Select(lease => lease.Prefix)],
-            [.. leases.Where(lease => !lease.IsFinished).Select(lease => lease.Prefix)]
+            [.. leases.Where(lease => !lease.IsFinished).Select(lease => lease.Prefix)],
+            [video.Source.Key, .. edited.Where(each => !each.IsNeeded).Select(each => each.Object.Key)]
         );
     }
 

@@ -2,6 +2,7 @@ using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Transitions;
+using Lifecycle.Store.Versions;
 
 namespace Lifecycle.Store.Tasks;
 
@@ -45,10 +46,19 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
             async run =>
             {
                 var (transaction, _, video, job) = run;
-                await transaction.Connection.ExecuteAsync(
-                    "update videos set probe = coalesce($2::jsonb, probe) where id = $1",
-                    [video.Id, work.Probe],
-                    ct
+                // The daily quota counts the minutes of a new file at its upload's row.
+                await (
+                    task.Edit is null
+                        ? transaction.Connection.ExecuteAsync(
+                            "update videos set probe = coalesce($2::jsonb, probe) where id = $1",
+                            [video.Id, work.Probe],
+                            ct
+                        )
+                        : transaction.Connection.ExecuteAsync(
+                            "update videos set probe = $2::jsonb where replaces = $1 and source_key = $3 and probe is null",
+                            [video.Id, work.Probe, task.SourceKey],
+                            ct
+                        )
                 );
                 await WriteEndAsync(run, TaskTrigger.Completed, TimeSpan.Zero, output, null, ct);
                 var created = work.Tasks.ToList();
@@ -248,6 +258,11 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
 
                 await WriteEndAsync(run, TaskTrigger.Completed, TimeSpan.Zero, null, null, ct);
                 await publish(run.Transaction);
+                if (run is { Job.Kind: JobKind.Ingest, Video.Version: > 0 })
+                {
+                    await VersionSwitch.CompleteAsync(run.Transaction, run.Video, run.Job.Id, ct);
+                }
+
                 await run.Transaction.MoveAsync(run.Job, run.Video, JobTrigger.LastTaskDone, null, ct);
                 await run.Transaction.SweepAsync(run.Video.Id, ct);
             },

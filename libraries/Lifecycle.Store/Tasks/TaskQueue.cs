@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Media;
+using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Transitions;
 using Lifecycle.Store.Workers;
@@ -45,12 +47,22 @@ public sealed record ClaimedTask(
     /// <summary>The time between the task becoming due and its claim.</summary>
     public TimeSpan Waited { get; init; }
 
+    /// <summary>The file that the job reads, even if the video has got another since.</summary>
+    public string SourceKey { get; init; } = ObjectKeys.Source(VideoId);
+
+    public SourceRange Range { get; init; }
+
+    /// <summary>Why the job makes a later version of a READY video, or <see langword="null"/> if it does not.</summary>
+    public EditKind? Edit { get; init; }
+
+    public bool IsReplacement => Edit == EditKind.Replace;
+
     /// <summary>The encoders of the worker that has claimed it.</summary>
     internal string[] WorkerEncoders { get; init; } = [];
 
     internal const string Columns =
         "t.id, t.job_id, t.video_id, t.kind, t.ordinal, t.attempt, j.version, t.lease_token, j.trace_parent, "
-        + "coalesce(j.later_kind, j.kind), t.slots";
+        + "coalesce(j.later_kind, j.kind), t.slots, j.source_key, j.range_start, j.range_end, j.edit";
 
     internal static ClaimedTask Map(NpgsqlDataReader row) =>
         new(
@@ -65,7 +77,12 @@ public sealed record ClaimedTask(
             row.GetNullable<string>(8),
             JobLifecycle.ParseKind(row.GetString(9)),
             row.GetInt32(10)
-        );
+        )
+        {
+            SourceKey = row.GetNullable<string>(11) ?? ObjectKeys.Source(row.GetGuid(2)),
+            Range = new(row.GetDouble(12), row.GetNullable<double?>(13)),
+            Edit = row.IsDBNull(14) ? null : Enum.Parse<EditKind>(row.GetString(14), ignoreCase: true),
+        };
 }
 
 /// <summary>The capacity of a worker and of the whole pool.</summary>
@@ -219,7 +236,7 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
             select * from claimed
             """,
             [candidate.TaskId, TaskLifecycle.Table.NameAfter(TaskState.Runnable, TaskTrigger.Claimed), Lease, workerId],
-            row => ClaimedTask.Map(row) with { Slots = candidate.Slots, Priority = job.Priority, Waited = row.GetTimeSpan(11) },
+            row => ClaimedTask.Map(row) with { Slots = candidate.Slots, Priority = job.Priority, Waited = row.GetTimeSpan(15) },
             ct
         );
         if (task is not null)

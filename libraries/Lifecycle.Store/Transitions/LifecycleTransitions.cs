@@ -33,7 +33,7 @@ public static class LifecycleTransitions
             [video.Id, state, trigger.ToString(), failure?.CategoryName, failure?.Reason],
             ct
         );
-        if (VideoLifecycle.IsVisible(next) || next == VideoState.Deleted)
+        if (VideoLifecycle.IsVisible(next) || trigger == VideoTrigger.Deleted)
         {
             await transaction.PublishAsync(video with { State = next, Sequence = video.Sequence + 1 }, failure?.Reason, ct);
         }

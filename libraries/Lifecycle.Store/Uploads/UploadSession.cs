@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Storage;
+
 namespace Lifecycle.Store.Uploads;
 
 /// <summary>How a session receives its bytes. The names are stored in the database.</summary>
@@ -54,6 +56,14 @@ public sealed record UploadSession(
     string? S3UploadId
 )
 {
+    /// <summary>The video whose file this upload replaces, or <see langword="null"/> if it makes a new video.</summary>
+    public Guid? Replaces { get; init; }
+
+    /// <summary>The video that clients see.</summary>
+    public Guid TargetId => Replaces ?? VideoId;
+
+    public string SourceKey => ObjectKeys.Upload(VideoId, Replaces);
+
     public int TotalParts => (int)((TotalBytes + PartBytes - 1) / PartBytes);
 
     public bool IsOpen => State == VideoState.Uploading;

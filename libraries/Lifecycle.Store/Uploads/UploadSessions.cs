@@ -16,8 +16,10 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
 
     private const string Select = $"""
         select s.id, s.video_id, s.owner_id, s.kind, v.file_name, s.total_size, s.part_size, {Received}, s.tail_key, s.metadata, s.concat,
-            s.expires_at, v.state, v.upload_token, v.s3_upload_id
-        from upload_sessions s join videos v on v.id = s.video_id where v.state not in ('ABORTING', 'DELETED')
+            s.expires_at, coalesce(r.state, v.state), v.upload_token, v.s3_upload_id, v.replaces
+        from upload_sessions s join videos v on v.id = s.video_id
+        left join videos r on r.id = v.replaces and v.state = 'DELETED' and r.owner_id = s.owner_id
+        where coalesce(r.state, v.state) not in ('ABORTING', 'DELETED')
         """;
 
     /// <summary>Opens the session of a video that <see cref="UploadStore"/> began.</summary>
@@ -315,7 +317,10 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
             VideoLifecycle.Table.Parse(row.GetString(12)),
             row.GetNullable<long?>(13),
             row.GetNullable<string>(14)
-        );
+        )
+        {
+            Replaces = row.GetNullable<Guid?>(15),
+        };
 
     private static SessionPart MapPart(NpgsqlDataReader row) =>
         new(row.GetInt32(0), row.GetInt64(1), row.GetString(2), row.GetFieldValue<DateTimeOffset>(3));

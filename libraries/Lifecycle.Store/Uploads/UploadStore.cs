@@ -1,8 +1,10 @@
 using System.Diagnostics;
+using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Transitions;
+using Lifecycle.Store.Versions;
 
 namespace Lifecycle.Store.Uploads;
 
@@ -45,6 +47,11 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
     /// <summary>Whether the id belongs to a video, including deleted ones.</summary>
     public Task<bool> IsTakenAsync(Guid videoId, CancellationToken ct) =>
         database.Source.ScalarAsync<bool>("select exists (select from videos where id = $1)", [videoId], ct);
+
+    /// <summary>Returns the object that an upload writes.</summary>
+    public async Task<string> SourceKeyAsync(Guid videoId, CancellationToken ct) =>
+        await database.Source.ScalarAsync<string>("select source_key from videos where id = $1", [videoId], ct)
+        ?? ObjectKeys.Source(videoId);
 
     /// <summary>Refuses a form that cannot fit before its transfer. The exact size is checked when it has arrived.</summary>
     /// <exception cref="StorageQuotaException">The account has no room.</exception>
@@ -124,6 +131,16 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
         if (use is not null)
         {
             await UploadTokens.UseAsync(transaction, use, earlier, videoId, ct);
+        }
+
+        if (use?.Replaces is { } replaced)
+        {
+            await transaction.Connection.ExecuteAsync(
+                "update videos set replaces = $2, source_key = $3 where id = $1",
+                [videoId, replaced, ObjectKeys.Upload(videoId, replaced)],
+                ct
+            );
+            await VersionJobs.MarkEditedAsync(transaction, replaced, ct);
         }
 
         await transaction.CommitAsync(ct);
@@ -234,7 +251,13 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
             return TransitionOutcome.Missing;
         }
 
-        var outcome = await transaction.MoveAsync(video, VideoTrigger.ObjectVerified, null, ct);
+        var replaces = await transaction.Connection.ScalarAsync<Guid?>("select replaces from videos where id = $1", [videoId], ct);
+        var outcome = await transaction.MoveAsync(
+            video,
+            replaces is null ? VideoTrigger.ObjectVerified : VideoTrigger.HandedOver,
+            null,
+            ct
+        );
         if (outcome == TransitionOutcome.NotAllowed && VideoLifecycle.IsVisible(video.State))
         {
             outcome = TransitionOutcome.AlreadyThere; // recovery was faster, and a worker has already started
@@ -247,7 +270,15 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
                 [videoId],
                 ct
             );
-            await JobStore.InsertAsync(transaction, video, JobTrigger.Created, new(JobKind.Ingest, Version: 1), ct);
+            if (replaces is not { } replaced)
+            {
+                await JobStore.InsertAsync(transaction, video, JobTrigger.Created, new(JobKind.Ingest, Version: 1), ct);
+            }
+            else if (!await VersionJobs.HandOverAsync(transaction, video, replaced, ct))
+            {
+                outcome = TransitionOutcome.Missing;
+            }
+
             if (
                 await transaction.Connection.ScalarAsync<bool>(
                     "select exists (select from chunk_uploads where video_id = $1)",

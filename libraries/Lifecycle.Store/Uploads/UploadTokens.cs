@@ -16,10 +16,14 @@ public sealed record UploadToken(
     DateTimeOffset CreatedAt,
     DateTimeOffset ExpiresAt,
     Guid? VideoId
-);
+)
+{
+    /// <summary>The video whose file the upload replaces, or <see langword="null"/> if it makes a new video.</summary>
+    public Guid? Replaces { get; init; }
+}
 
 /// <param name="KeptFor">How long the upload can need the token from now on, even if it expires.</param>
-public sealed record UploadTokenUse(Guid TokenId, TimeSpan KeptFor);
+public sealed record UploadTokenUse(Guid TokenId, TimeSpan KeptFor, Guid? Replaces = null);
 
 /// <summary>
 /// The token cannot begin an upload. Routes do not catch this: it is answered in one place, like
@@ -43,7 +47,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
     private const string MayUpload = "u.closed_at is null and u.disabled_at is null and u.role <> 'viewer'";
 
     private const string Columns =
-        "t.id, t.owner_id, t.max_bytes, t.title, t.visibility, t.created_at, t.expires_at, t.video_id, t.description, t.tags";
+        "t.id, t.owner_id, t.max_bytes, t.title, t.visibility, t.created_at, t.expires_at, t.video_id, t.description, t.tags, t.replaces";
 
     /// <param name="most">Unexpired tokens that an account can have.</param>
     /// <returns>The token, or <see langword="null"/> if the account has <paramref name="most"/> tokens.</returns>
@@ -52,6 +56,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
         byte[] hash,
         long maxBytes,
         UploadFields fields,
+        Guid? replaces,
         TimeSpan life,
         int most,
         CancellationToken ct
@@ -61,8 +66,9 @@ public sealed class UploadTokens(LifecycleDatabase database)
         await transaction.LockAccountAsync(ownerId, ct);
         var token = await transaction.Connection.FirstAsync(
             $"""
-            insert into upload_tokens as t (id, owner_id, hash, max_bytes, title, visibility, expires_at, kept_until, description, tags)
-            select $1, u.id, $3, $4, $5, $6, now() + $7, now() + $7, $9, $10 from users u
+            insert into upload_tokens as t (
+                id, owner_id, hash, max_bytes, title, visibility, expires_at, kept_until, description, tags, replaces)
+            select $1, u.id, $3, $4, $5, $6, now() + $7, now() + $7, $9, $10, $11::uuid from users u
             where u.id = $2 and {MayUpload}
             and (select count(*) from (select from upload_tokens o where o.owner_id = u.id and o.expires_at > now() limit $8) open) < $8
             returning {Columns}
@@ -78,6 +84,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
                 (long)most,
                 fields.Description,
                 fields.Tags?.ToArray(),
+                replaces,
             ],
             Map,
             ct
@@ -98,7 +105,8 @@ public sealed class UploadTokens(LifecycleDatabase database)
         database.Source.FirstAsync(
             $"""
             select {Columns} from upload_tokens t join users u on u.id = t.owner_id
-            where t.hash = $1 and t.kept_until > now() and {MayUpload}
+            where t.hash = $1 and t.kept_until > now() and {MayUpload} and (t.replaces is null
+                or exists (select from videos v where v.id = t.replaces and v.state = 'READY' and v.owner_id = t.owner_id))
             """,
             [hash],
             Map,
@@ -241,7 +249,10 @@ public sealed class UploadTokens(LifecycleDatabase database)
             row.GetFieldValue<DateTimeOffset>(5),
             row.GetFieldValue<DateTimeOffset>(6),
             row.GetNullable<Guid?>(7)
-        );
+        )
+        {
+            Replaces = row.GetNullable<Guid?>(10),
+        };
 
     private sealed record Held(Guid? VideoId);
 }

@@ -1,4 +1,6 @@
 using Lifecycle.Contracts.Chunks;
+using Lifecycle.Contracts.Media;
+using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Edge;
 using Lifecycle.Store.Playback;
@@ -62,6 +64,16 @@ public sealed record VideoDetails(
     public IReadOnlyList<VideoFile> Files { get; init; } = [];
 
     public Takedown? Takedown { get; init; }
+
+    /// <summary>The served version; 0 until the first is READY.</summary>
+    public int Version { get; init; }
+
+    public SourceRange Range { get; init; }
+
+    public string SourceKey { get; init; } = ObjectKeys.Source(Id);
+
+    /// <summary>The poster that the owner chose.</summary>
+    public StoredObject? Poster { get; init; }
 }
 
 public sealed partial class VideoStore(LifecycleDatabase database)
@@ -73,13 +85,14 @@ public sealed partial class VideoStore(LifecycleDatabase database)
         v.id, v.owner_id, v.file_name, v.source_bytes, v.state, v.failure_category, v.failure_reason,
             coalesce(p.media, v.probe)::text, v.created_at, v.updated_at, {EdgeCopies.StateSql},
             {OwnerFields.Columns}, p.created_at, {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql},
-        v.takedown_reason, v.taken_down_at
+        v.takedown_reason, v.taken_down_at,
+        v.version, {ServedRange.Columns}, v.source_key, v.poster::text
         """;
 
     internal const string Tables = "from videos v left join video_versions p on p.video_id = v.id and p.version = v.version";
 
     /// <summary>The index of the first column after <see cref="Columns"/>.</summary>
-    internal const int ColumnCount = 23;
+    internal const int ColumnCount = 28;
 
     public Task<VideoDetails?> FindAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync($"{Select} where v.id = $1 and v.state = any($2)", [videoId, VideoLifecycle.VisibleNames], Map, ct);
@@ -121,7 +134,9 @@ public sealed partial class VideoStore(LifecycleDatabase database)
     public Task<PublishedVideo?> PublishedAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync(
             $"""
-            select v.state, p.catalogue::text, p.conformance::text, {EdgeCopies.ReadySql}, {PrivateMedia.VideoSql} from videos v
+            select v.state, p.catalogue::text, p.conformance::text, {EdgeCopies.ReadySql}, {PrivateMedia.VideoSql},
+                v.revision, {ServedRange.Columns}, v.poster::text
+            from videos v
             left join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1 and v.state = any($2)
             """,
             [videoId, VideoLifecycle.VisibleNames],
@@ -131,7 +146,21 @@ public sealed partial class VideoStore(LifecycleDatabase database)
                 row.GetNullable<string>(2),
                 row.GetNullable<Guid?>(3),
                 PrivateMedia.Read(videoId, row, 4)
-            ),
+            )
+            {
+                Revision = row.GetInt32(7),
+                Range = ServedRange.Read(row, 8),
+                Poster = PosterOf(row, 10),
+            },
+            ct
+        );
+
+    /// <summary>Lists the replaced versions that their viewers can still play.</summary>
+    public async Task<IReadOnlyList<KeptVersion>> KeptAsync(Guid videoId, CancellationToken ct) =>
+        await database.Source.ListAsync(
+            $"select p.catalogue::text, {ServedRange.Columns} from video_versions p where p.video_id = $1 and p.played_until is not null",
+            [videoId],
+            row => new KeptVersion(row.GetString(0), ServedRange.Read(row, 1)),
             ct
         );
 
@@ -144,14 +173,20 @@ public sealed partial class VideoStore(LifecycleDatabase database)
     {
         var rows = await database.Source.ListAsync(
             $"""
-            select v.id, v.version, {EdgeCopies.ReadySql}, {PrivateMedia.VideoSql} from videos v
+            select v.id, v.version, {EdgeCopies.ReadySql}, {PrivateMedia.VideoSql}, v.revision
+            from videos v
             where v.id = any($1) and v.state = any($2)
             """,
             [videoIds.ToArray(), VideoLifecycle.VisibleNames],
             row =>
                 (
                     Id: row.GetGuid(0),
-                    From: new ServedFrom(row.GetInt32(1), row.GetNullable<Guid?>(2), PrivateMedia.Read(row.GetGuid(0), row, 3))
+                    From: new ServedFrom(
+                        row.GetInt32(1),
+                        row.GetNullable<Guid?>(2),
+                        PrivateMedia.Read(row.GetGuid(0), row, 3),
+                        row.GetInt32(6)
+                    )
                 ),
             ct
         );
@@ -178,7 +213,14 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             Files = VideoFile.Read(row.GetNullable<string>(19)),
             IsPlayable = row.GetBoolean(20),
             Takedown = Takedown.Read(row, 21),
+            Version = row.GetInt32(23),
+            Range = ServedRange.Read(row, 24),
+            SourceKey = row.GetNullable<string>(26) ?? ObjectKeys.Source(row.GetGuid(0)),
+            Poster = PosterOf(row, 27),
         };
+
+    private static StoredObject? PosterOf(NpgsqlDataReader row, int column) =>
+        row.IsDBNull(column) ? null : JsonSerializer.Deserialize(row.GetString(column), MediaJson.Default.StoredObject);
 
     private static VideoStatus MapStatus(NpgsqlDataReader row) =>
         new(
@@ -195,7 +237,19 @@ public sealed partial class VideoStore(LifecycleDatabase database)
 /// <summary>The documents are JSON, and null until the first version is READY.</summary>
 /// <param name="EdgeCopy">The served version's edge copy, if it is completely placed.</param>
 /// <param name="Private">Null if everyone who knows the id can play the video.</param>
-public sealed record PublishedVideo(VideoState State, string? Catalogue, string? Conformance, Guid? EdgeCopy, PrivateMedia? Private);
+public sealed record PublishedVideo(VideoState State, string? Catalogue, string? Conformance, Guid? EdgeCopy, PrivateMedia? Private)
+{
+    /// <summary>Grows with every change to tracks, poster and versions; 0 before the first.</summary>
+    public int Revision { get; init; }
+
+    public SourceRange Range { get; init; }
+
+    /// <summary>The poster that the owner chose.</summary>
+    public StoredObject? Poster { get; init; }
+}
+
+/// <param name="Catalogue">As JSON.</param>
+public sealed record KeptVersion(string Catalogue, SourceRange Range);
 
 /// <param name="Private">Null if everyone who knows the id can play the video.</param>
-public sealed record ServedFrom(int Version, Guid? EdgeCopy, PrivateMedia? Private = null);
+public sealed record ServedFrom(int Version, Guid? EdgeCopy, PrivateMedia? Private = null, int Revision = 0);

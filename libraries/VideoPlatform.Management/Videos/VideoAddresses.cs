@@ -28,7 +28,7 @@ public sealed record VideoAddresses(PlaybackAddresses Playback, string? Poster, 
         var media = $"{origin}/stream/{video.Id}";
         return new(
             new($"{media}/manifest{query}", $"{origin}/watch/{video.Id}{query}", $"{origin}/embed/{video.Id}{query}"),
-            video.Served is { Poster: true } ? $"{media}/poster{query}" : null,
+            video is { Served.Poster: true } or { Served: not null, Poster: not null } ? $"{media}/poster{query}" : null,
             video.Served is { Storyboard: true } ? $"{media}/storyboard.vtt{query}" : null
         );
     }

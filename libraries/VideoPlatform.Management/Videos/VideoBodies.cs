@@ -47,6 +47,12 @@ public sealed record VideoBody(
 
     public DateTimeOffset? ReadyAt { get; init; }
 
+    /// <summary>The version that new viewers get, if it is not the first.</summary>
+    public int? Version { get; init; }
+
+    /// <summary>Whether the owner has chosen the poster. Absent if not.</summary>
+    public bool? CustomPoster { get; init; }
+
     /// <summary>Present once the video is ready.</summary>
     public IReadOnlyList<RenditionSummary>? Renditions { get; init; }
 
@@ -126,6 +132,8 @@ public sealed record VideoBody(
             Metadata = JsonNode.Parse(video.Fields.Metadata)!.AsObject(),
             Visibility = video.Fields.Visibility,
             ReadyAt = video.Served?.ReadyAt,
+            Version = video is { Served: not null, Version: > 1 } ? video.Version : null,
+            CustomPoster = video.Poster is null ? null : true,
             Renditions = video.Served?.Renditions,
             Warnings = video.Served is null ? [] : source?.Warnings ?? [],
             Playback = addresses.Playback,
@@ -148,7 +156,10 @@ public sealed record VideoBody(
                 Width = source.Width,
                 Height = source.Height,
                 Codec = source.VideoCodec,
-                Bitrate = source.DurationSeconds > 0 && Size is { } bytes ? (long)(bytes * 8 / source.DurationSeconds) : null,
+                Bitrate =
+                    source.DurationSeconds > 0 && Size is { } bytes
+                        ? (long)(bytes * 8 / (source.UntrimmedSeconds ?? source.DurationSeconds))
+                        : null,
             };
 }
 

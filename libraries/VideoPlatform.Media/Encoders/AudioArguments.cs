@@ -66,7 +66,15 @@ internal static class AudioArguments
                 SourceChannels = ChannelsOf(track),
             }
         );
-        return (arguments, plan with { Demuxer = "matroska", OriginTicks = OutputClock.ShiftTicks, Audio = [.. tracks] });
+        return (
+            arguments,
+            plan with
+            {
+                Demuxer = "matroska",
+                OriginTicks = OutputClock.ShiftTicks + plan.Settings.SkippedTicks,
+                Audio = [.. tracks],
+            }
+        );
 
         int IndexOf(int stream) => inputs.FindIndex(each => each.StreamIndex == stream);
     }
@@ -97,16 +105,24 @@ internal static class AudioArguments
     /// </summary>
     private static string MinGapSeconds(MediaPlan plan) => plan.Normalized is null ? "0.03" : "0.015";
 
+    /// <summary>Audio is aligned as without a trim and cut afterwards, so that a trim cannot move it against the video.</summary>
+    private static long ShiftTicks(MediaPlan plan) => OutputClock.ShiftTicks - plan.OriginTicks + plan.Settings.SkippedTicks;
+
     private static string Shifted(MediaPlan plan, AudioTrackPlan track) =>
         AudioFilters.Mix(track.Mix, track.SourceChannels)
-        + $"asetpts=PTS{(OutputClock.ShiftTicks - plan.OriginTicks) / (decimal)VideoPlan.Timescale:+0.000000;-0.000000}/TB,";
+        + $"asetpts=PTS{ShiftTicks(plan) / (decimal)VideoPlan.Timescale:+0.000000;-0.000000}/TB,";
 
     private static string Filters(MediaPlan plan, AudioTrackPlan track)
     {
         var isOpus = !IsSegmented(plan);
         var rate = isOpus ? OpusRate : track.SampleRate;
         var first = (long)OutputClock.ShiftSeconds * rate;
-        var toEnd = plan.Video is null ? "" : $",apad=whole_len={(long)(plan.EndOf(track) * rate)}";
+        var skipped = plan.Settings.SkippedTicks * rate / VideoPlan.Timescale;
+        var end = skipped + (long)(plan.EndOf(track) * rate);
+        var toEnd =
+            plan.Settings.Trims ? $",apad=whole_len={end},atrim=start_sample={skipped}:end_sample={end}"
+            : plan.Video is null ? ""
+            : $",apad=whole_len={end}";
         // The second aresample fills gaps with silence, so after it the number of samples gives the time.
         var aligned =
             $"{Shifted(plan, track)}aresample={rate},aresample={rate}:async=1:min_hard_comp={MinGapSeconds(plan)}:first_pts={first}";

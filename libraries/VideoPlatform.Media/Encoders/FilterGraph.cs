@@ -115,7 +115,7 @@ internal static class FilterGraph
     {
         var video = plan.Video!;
         var filters = GeometryFilters.Deinterlace(video.Picture).ToList();
-        var sourceEnd = OutputClock.SecondsOfTicks(plan.OriginTicks + video.EndTicks);
+        var sourceEnd = OutputClock.SecondsOfTicks(Math.Max(plan.OriginTicks + video.EndTicks, video.Kept?.Last + 2 ?? long.MinValue));
         if (video.Picture.HasStrays)
         {
             filters.Add($"select='between(t,{OutputClock.Seconds(video.Segments[0].Cut)},{sourceEnd})'");
@@ -131,15 +131,20 @@ internal static class FilterGraph
             filters.Add($"settb=1/{VideoPlan.Timescale},select='not(eq({Interval("pts")},{Interval(previous)}))'");
         }
 
+        if (video.Kept is { } kept)
+        {
+            // In ticks, because seconds would be rounded to the source's time base, which can be a whole frame.
+            filters.Add($"settb=1/{VideoPlan.Timescale},trim=start_pts={kept.First}:end_pts={kept.Last + 1}");
+        }
         var next = chunk.FirstSegment + chunk.SegmentCount;
         var start = chunk.FirstSegment == 0 || keepsEarlier ? "" : $"start={OutputClock.Seconds(video.Segments[chunk.FirstSegment].Cut)}:";
         filters.Add($"trim={start}end={(next == video.Segments.Count ? sourceEnd : OutputClock.Seconds(video.Segments[next].Cut))}");
         filters.Add($"settb=1/{VideoPlan.Timescale}");
         var shifted = $"PTS{OutputClock.ShiftTicks - plan.OriginTicks:+0;-0}";
-        // If the sound begins before the first frame, the first frame moves to the sound's start. It is recognized by its time, because a
-        // frame count would restart wherever pictures change their size.
+        // If the sound begins before the first frame, the first frame moves to the sound's start, as it does to the start of a trim.
+        // It is recognized by its time, because a frame count would restart wherever pictures change their size.
         var first = (video.Segments[0].Cut * 9 / 100) + (VideoPlan.Timescale / 2);
-        if (chunk.FirstSegment == 0 && first > plan.OriginTicks + 1)
+        if (chunk.FirstSegment == 0 && (first > plan.OriginTicks + 1 || video.Kept is not null))
         {
             shifted = $"'if(lte(PTS,{first + 2}),{OutputClock.ShiftTicks},{shifted})'";
         }

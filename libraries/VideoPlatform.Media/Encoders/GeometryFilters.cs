@@ -24,16 +24,7 @@ internal static class GeometryFilters
         }
         if (picture.Orientation is { } orientation)
         {
-            yield return orientation switch
-            {
-                (true, true, false) => "transpose=clock",
-                (true, false, true) => "transpose=cclock",
-                (true, true, true) => "transpose=clock_flip",
-                (true, false, false) => "transpose=cclock_flip",
-                (false, true, true) => "hflip,vflip",
-                (false, true, false) => "hflip",
-                _ => "vflip",
-            };
+            yield return Turn(orientation);
         }
         if (picture.HasAlpha)
         {
@@ -42,6 +33,18 @@ internal static class GeometryFilters
                 : "format=yuva444p,premultiply=inplace=1";
         }
     }
+
+    public static string Turn(Orientation orientation) =>
+        orientation switch
+        {
+            (true, true, false) => "transpose=clock",
+            (true, false, true) => "transpose=cclock",
+            (true, true, true) => "transpose=clock_flip",
+            (true, false, false) => "transpose=cclock_flip",
+            (false, true, true) => "hflip,vflip",
+            (false, true, false) => "hflip",
+            _ => "vflip",
+        };
 
     /// <summary>Scales frames of any shape into a rendition, between black bars. A new pixel aspect does not restart the filters.</summary>
     public static string Fit(int width, int height) =>

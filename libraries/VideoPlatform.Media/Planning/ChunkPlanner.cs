@@ -88,7 +88,7 @@ internal static class ChunkPlanner
                         segment,
                         count,
                         SeekFor(firstFrame),
-                        SeekTo(VideoPlan.SecondsOf(frames.Ticks[firstFrame]) - SafeSeekMarginSeconds),
+                        SeekTo(VideoPlan.SecondsOf(TimeOf(firstFrame)) - SafeSeekMarginSeconds),
                         frameCount,
                         Math.Round(frameCount * (PixelsOf(renditions) + (DecodeWeight * sourcePixels)) / 1e6, 1),
                         isOpening ? [] : [.. tiles.Where(tile => tile >= start && tile < next)],
@@ -105,17 +105,20 @@ internal static class ChunkPlanner
             }
         }
 
+        // A trim can begin long after the frame that is on screen then.
+        long TimeOf(int frame) => frame == 0 ? Math.Min(frames.First, frames.Ticks[0]) : frames.Ticks[frame];
+
         // With the margin, a chunk that begins at a key frame would decode the whole group of pictures before it.
         double? SeekFor(int frame)
         {
-            var early = VideoPlan.SecondsOf(frames.Ticks[frame]) - SeekMarginSeconds;
-            var key = frames.KeyFrameFor(frames.Ticks[frame]);
+            var early = VideoPlan.SecondsOf(TimeOf(frame)) - SeekMarginSeconds;
+            var key = frames.KeyFrameFor(TimeOf(frame));
             return SeekTo(key is null ? early : Math.Max(early, VideoPlan.SecondsOf(key.Value) + RoundingSeconds));
         }
 
         // A demuxer can fail to find anything before the first frame.
         double? SeekTo(double seconds) =>
-            seconds > Math.Max(startSeconds + SeekMarginSeconds, VideoPlan.SecondsOf(frames.First))
+            seconds > Math.Max(startSeconds + SeekMarginSeconds, VideoPlan.SecondsOf(frames.Earliest))
                 ? Math.Round(seconds - startSeconds, 3)
                 : null;
     }

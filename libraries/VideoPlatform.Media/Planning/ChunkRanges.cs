@@ -20,7 +20,7 @@ internal static class ChunkRanges
         return [.. plan.Chunks.Select(chunk => new ChunkExtent(StartOf(chunk), EndOf(chunk)))];
 
         long StartOf(ChunkPlan chunk) =>
-            chunk is { FirstSegment: > 0, SeekSeconds: { } seek }
+            (chunk.FirstSegment > 0 || plan.Settings.Trims) && chunk.SeekSeconds is { } seek
                 ? video.Offsets[video.SyncSamples[Math.Max(0, CountUntil(keys, startSeconds + seek - tolerance) - 1)]]
                 : 0;
 

@@ -49,6 +49,9 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
     /// <summary>Source time of the first frame, even if <see cref="Shown"/> has moved it to the origin.</summary>
     public long First { get; private init; } = Ticks[0];
 
+    /// <summary>Source time of the file's first frame, even if <see cref="Within"/> has left it out.</summary>
+    public long Earliest { get; } = Ticks[0];
+
     /// <summary>Times of the key frames, if a seek to such a time is known to find that frame. Otherwise empty.</summary>
     public long[] KeyFrames { get; init; } = [];
 
@@ -131,6 +134,14 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
 
     public FrameTimes On(FrameGrid? grid) =>
         grid is null ? this : this with { Ticks = [.. Ticks.DistinctBy(time => Math.Floor((time - grid.Start) / grid.Step))] };
+
+    /// <summary>Keeps the frames that are on screen between two source times. A time close to a frame's start means that start.</summary>
+    public FrameTimes Within(long start, long end)
+    {
+        var first = Math.Max(0, Array.FindLastIndex(Ticks, time => time <= start + JitterTicks));
+        var last = Math.Max(first, Array.FindLastIndex(Ticks, time => time < end - JitterTicks));
+        return this with { Ticks = Ticks[first..(last + 1)], First = Ticks[first], End = end };
+    }
 
     /// <summary>Largest distance between two frames, or from the last one to the end.</summary>
     public long MaxGap => Gaps([.. Ticks, End]).Max();

@@ -32,7 +32,11 @@ internal sealed class SourceAccountant(SourceReading source, MediaPlan plan)
     private readonly IMediaAnalysis _file = source.Original;
 
     public SourceAccount Account() =>
-        new([.. _file.Raw.Streams.Select(Stream), .. Properties().OfType<SourceEntry>()], Duration(), Aspect());
+        new(
+            [.. _file.Raw.Streams.Select(Stream), .. Properties().OfType<SourceEntry>()],
+            plan.Settings.Trims ? plan.DurationSeconds : Duration(),
+            Aspect()
+        );
 
     private static SourceEntry Converted(string subject, string detail, string? warning = null) =>
         new(subject, "converted", detail, warning);

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Storage;
-using Lifecycle.Contracts.Videos;
 
 namespace VideoPlatform.Backup.Backups;
 
@@ -41,13 +40,13 @@ internal static class ObjectPlan
     /// is read after everything else was copied.
     /// </summary>
     public static async Task<List<StoredFile>> CompletedSinceAsync(
-        IReadOnlyList<Guid> completing,
+        IReadOnlyList<string> completing,
         ObjectStore objects,
         CancellationToken ct
     )
     {
         List<StoredFile> sources = [];
-        foreach (var key in completing.Select(ObjectKeys.Source))
+        foreach (var key in completing)
         {
             if (await objects.SizeAsync(key, ct) is { } bytes)
             {
@@ -58,8 +57,13 @@ internal static class ObjectPlan
         return sources;
     }
 
-    public static Task<List<Guid>> CompletingAsync(DatabaseSnapshot snapshot, CancellationToken ct) =>
-        VideosAsync(snapshot, [VideoLifecycle.Table.NameOf(VideoState.Completing)], ct);
+    public static Task<List<string>> CompletingAsync(DatabaseSnapshot snapshot, CancellationToken ct) =>
+        snapshot.Connection.ListAsync(
+            "select id, to_jsonb(v) ->> 'source_key' from videos v where state = 'COMPLETING'", // an earlier schema lacks the column
+            [],
+            row => row.GetNullable<string>(1) ?? ObjectKeys.Source(row.GetGuid(0)),
+            ct
+        );
 
     private static Task<List<Guid>> VideosAsync(DatabaseSnapshot snapshot, string[] states, CancellationToken ct) =>
         snapshot.Connection.ListAsync("select id from videos where state = any($1) order by id", [states], row => row.GetGuid(0), ct);

@@ -25,19 +25,20 @@ internal static class Adaptation
         await videos.ExecuteAsync(RenewTokens, [], ct);
         await videos.ExecuteAsync("delete from account_links", [], ct); // they can have been used or revoked since the point
         await videos.ExecuteAsync("update video_usage set due = now() where due is not null", [], ct); // a backup has only needed objects
+        await videos.ExecuteAsync("delete from video_versions where played_until is not null", [], ct); // and no replaced versions
         foreach (
-            var upload in await videos.ListAsync(
+            var (upload, key) in await videos.ListAsync(
                 """
-                select id from videos v where state = 'UPLOADING'
+                select id, replaces from videos v where state = 'UPLOADING'
                 and exists (select from upload_sessions s where s.video_id = v.id and s.kind <> 'final')
                 """,
                 [],
-                row => row.GetGuid(0),
+                row => (row.GetGuid(0), ObjectKeys.Upload(row.GetGuid(0), row.GetNullable<Guid?>(1))),
                 ct
             )
         )
         {
-            await RestartUploadAsync(videos, upload, await objects.BeginUploadAsync(ObjectKeys.Source(upload), ct), point, ct);
+            await RestartUploadAsync(videos, upload, await objects.BeginUploadAsync(key, ct), point, ct);
         }
 
         return [.. await videos.ListAsync("delete from edge_copies returning id::text", [], row => row.GetString(0), ct)];

@@ -1,11 +1,12 @@
 using System.Collections.Concurrent;
 using System.Data;
 using System.Runtime.CompilerServices;
+using Lifecycle.Contracts;
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Database;
-using Lifecycle.Store.Jobs;
+using Lifecycle.Store.Versions;
 using VideoPlatform.Backup.Backups;
 
 namespace VideoPlatform.Backup.Verifying;
@@ -17,12 +18,16 @@ internal sealed class ObjectComparison(PlatformStores stores, Differences differ
     /// <param name="Owner">The id of the video or stream.</param>
     private sealed record Group(string Owner, IReadOnlyDictionary<string, long> Objects);
 
-    private readonly JobStore _jobs = new(new LifecycleDatabase(stores.Videos, new(), new()));
+    private readonly LifecycleDatabase _database = new(stores.Videos, new(), new());
+
+    /// <summary>The table has another name before an upgrade from release 09ba5978.</summary>
+    private string? _sweeps;
     private long _compared;
 
     /// <returns>The number of objects that exist.</returns>
     public async Task<long> RunAsync(CancellationToken ct)
     {
+        _sweeps = await stores.Videos.ScalarAsync<string>("select coalesce(to_regclass('all_sweeps')::text, 'sweeps')", [], ct);
         await CompareAllAsync(
             ObjectKeys.AllVideos,
             "select id::text from videos where state in ('UPLOADED', 'PROCESSING', 'READY', 'FAILED')",
@@ -88,7 +93,13 @@ internal sealed class ObjectComparison(PlatformStores stores, Differences differ
             return;
         }
 
-        await CompareReferencesAsync(group, video?.Objects ?? [], $"video {group.Owner}", reference => EncodeAgain(video!, reference), ct);
+        await CompareReferencesAsync(
+            group,
+            video?.Objects ?? [],
+            $"video {group.Owner}",
+            lost => [.. EncodeAgain(video!, lost), .. ResetPoster(videoId, lost)],
+            ct
+        );
         if (!isExpected)
         {
             await CompareOrphansAsync(group.Objects.Keys.Where(key => video?.Needs(key) != true), $"video {group.Owner}", ct);
@@ -106,8 +117,8 @@ internal sealed class ObjectComparison(PlatformStores stores, Differences differ
         return (
             await ObjectReferences.OfVideoAsync(connection, videoId, ct),
             await connection.ScalarAsync<bool>(
-                """
-                select exists (select from sweeps where video_id = $1)
+                $"""
+                select exists (select from {_sweeps} where video_id = $1)
                     or exists (select from jobs where video_id = $1 and state = any($2))
                     or exists (select from streams where video_id = $1 and not exists (select from videos where id = $1))
                 """,
@@ -166,6 +177,16 @@ internal sealed class ObjectComparison(PlatformStores stores, Differences differ
     private IEnumerable<Repair> FromBackup(StoredFile file) =>
         restorer is null ? [] : [new("copied from the backup", ct => restorer.RestoreObjectAsync(file, ct))];
 
+    private IEnumerable<Repair> ResetPoster(Guid videoId, ReferencedObject lost) =>
+        lost.Key.StartsWith(ObjectKeys.Posters(videoId), StringComparison.Ordinal)
+            ?
+            [
+                new("the video has its automatic poster again", async ct =>
+                    await new PosterStore(_database, stores.Objects).ResetAsync(videoId, ct) == TransitionOutcome.Moved
+                ),
+            ]
+            : [];
+
     /// <summary>A new version of a READY video replaces the one that has lost an object. Players get the old one until then.</summary>
     private IEnumerable<Repair> EncodeAgain(VideoObjects video, ReferencedObject lost)
     {
@@ -190,17 +211,10 @@ internal sealed class ObjectComparison(PlatformStores stores, Differences differ
                 )
                 || (
                     await FileRestorer.IsIntactAsync(stores.Objects, new(source.Key, source.Bytes, source.Sha256), ct)
-                    && await EncodeAgainAsync(video.VideoId, ct)
+                    && await new VersionStore(_database).EncodeAgainAsync(video.VideoId, ct) == EditOutcome.Accepted
                 )
             ),
         ];
-    }
-
-    private async Task<bool> EncodeAgainAsync(Guid videoId, CancellationToken ct)
-    {
-        var version = await stores.Videos.ScalarAsync<int>("select max(version) from video_versions where video_id = $1", [videoId], ct);
-        var (outcome, _) = await _jobs.CreateAsync(videoId, new(JobKind.Ingest, version + 1), [], ownerId: null, ct);
-        return outcome == JobCreation.Created;
     }
 
     private async Task CompareOrphansAsync(IEnumerable<string> keys, string owner, CancellationToken ct)
@@ -227,8 +241,8 @@ internal sealed class ObjectComparison(PlatformStores stores, Differences differ
         var isNeeded =
             Guid.TryParse(key.Split('/')[1], out var videoId)
             && await stores.Videos.ScalarAsync<bool>(
-                """
-                select exists (select from sweeps where video_id = $1)
+                $"""
+                select exists (select from {_sweeps} where video_id = $1)
                     or exists (select from streams s where s.video_id = $1 and not exists (select from videos where id = $1))
                     or exists (select from videos where id = $1 and (state in ('ABORTING', 'UPLOADED', 'PROCESSING', 'READY')
                         or state in ('UPLOADING', 'COMPLETING') and coalesce(s3_upload_id, $2) = $2))

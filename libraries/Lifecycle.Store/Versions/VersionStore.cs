@@ -1,0 +1,233 @@
+using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Limiting;
+using Lifecycle.Store.Objects;
+
+namespace Lifecycle.Store.Versions;
+
+public enum EditOutcome
+{
+    /// <summary>The video is as requested, or a job is making it so.</summary>
+    Accepted,
+    UnknownVideo,
+    UnknownVersion,
+    NotReady,
+
+    /// <summary>The video was uploaded to the chunk store, where its chunks cannot change.</summary>
+    InChunkStore,
+
+    /// <summary>An edit that takes precedence is unfinished.</summary>
+    Busy,
+    OutsideSource,
+}
+
+/// <summary>A version that is served, kept or being made.</summary>
+/// <param name="Seconds">Null until it is published, like <paramref name="SourceSeconds"/>, the length without a trim.</param>
+/// <param name="PlayedUntil">Only of a replaced version.</param>
+/// <param name="JobId">Only until it is published.</param>
+public sealed record VersionDetails(
+    int Version,
+    string? FileName,
+    SourceRange Range,
+    double? Seconds,
+    double? SourceSeconds,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset? PlayedUntil,
+    Guid? JobId
+);
+
+/// <summary>Lists, starts and removes the versions of READY videos.</summary>
+public sealed class VersionStore(LifecycleDatabase database)
+{
+    public const double MinTrimmedSeconds = 0.5;
+    private const int Batch = 50;
+
+    /// <summary>SQL: the length of the source of version <c>p</c>.</summary>
+    private const string SourceSeconds = "coalesce(p.media ->> 'untrimmedSeconds', p.catalogue ->> 'durationSeconds')::float8";
+
+    /// <returns>Newest first.</returns>
+    public async Task<IReadOnlyList<VersionDetails>> ListAsync(Guid videoId, CancellationToken ct) =>
+        await database.Source.ListAsync(
+            $"""
+            select a.*, coalesce(s.file_name, v.file_name) from videos v cross join lateral (
+                select p.version, p.range_start, p.range_end, (p.catalogue ->> 'durationSeconds')::float8, {SourceSeconds},
+                    p.created_at, p.played_until, null::uuid, p.source_key
+                from video_versions p where p.video_id = v.id and (p.version = v.version or p.played_until is not null)
+                union all select j.version, j.range_start, j.range_end, null, null, j.created_at, null, j.id, j.source_key
+                from jobs j where j.video_id = v.id and j.kind = 'ingest' and {ObjectReferences.KeepsResultsSql}) a
+            left join video_sources s on s.video_id = v.id and s.source_key is not distinct from a.source_key
+            where v.id = $1 order by a.version desc
+            """,
+            [videoId],
+            row => new VersionDetails(
+                row.GetInt32(0),
+                row.GetNullable<string>(9),
+                ServedRange.Read(row, 1),
+                row.GetNullable<double?>(3),
+                row.GetNullable<double?>(4),
+                row.GetFieldValue<DateTimeOffset>(5),
+                row.GetNullable<DateTimeOffset?>(6),
+                row.GetNullable<Guid?>(7)
+            ),
+            ct
+        );
+
+    /// <summary>Checks whether an account can upload a new file for a video.</summary>
+    public async Task<EditOutcome> CanReplaceAsync(Guid videoId, Guid ownerId, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        var video = await transaction.LockVideoAsync(videoId, ct);
+        return await CheckAsync(transaction, video?.OwnerId == ownerId ? video : null, changesContent: true, ct);
+    }
+
+    /// <param name="range">An end beyond the source stands for its end.</param>
+    /// <exception cref="StorageQuotaException">The account has no room.</exception>
+    public Task<EditOutcome> TrimAsync(Guid videoId, SourceRange range, CancellationToken ct) => EditAsync(videoId, null, range, ct);
+
+    /// <summary>Publishes the file and range of a replaced version again, under a new number.</summary>
+    /// <exception cref="StorageQuotaException">The account has no room.</exception>
+    public Task<EditOutcome> RestoreAsync(Guid videoId, int version, CancellationToken ct) => EditAsync(videoId, version, null, ct);
+
+    /// <summary>Encodes what is served again, unless a version is being made anyway.</summary>
+    public async Task<EditOutcome> EncodeAgainAsync(Guid videoId, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        var video = await transaction.LockVideoAsync(videoId, ct);
+        var outcome = await CheckAsync(transaction, video, changesContent: false, ct);
+        if (outcome == EditOutcome.Accepted && await VersionJobs.PendingAsync(transaction, videoId, ct) is not { IsOpen: true })
+        {
+            var served = await FindAsync(transaction, video!, video!.Version, ct);
+            await VersionJobs.StartAsync(transaction, video, EditKind.Encode, served!.Content, ct);
+            await transaction.AuditAsync("video.encode", videoId, ct);
+            await transaction.CommitAsync(ct);
+        }
+
+        return outcome;
+    }
+
+    /// <summary>Cancels an unpublished version, or removes a replaced one before its time.</summary>
+    public async Task<EditOutcome> RemoveAsync(Guid videoId, int version, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        var video = await transaction.LockVideoAsync(videoId, ct);
+        if (await CheckAsync(transaction, video, changesContent: false, ct) is not EditOutcome.Accepted and var refusal)
+        {
+            return refusal;
+        }
+
+        if ((await VersionJobs.PendingAsync(transaction, videoId, ct))?.Version == version)
+        {
+            await VersionJobs.DiscardAsync(transaction, video!, ct);
+        }
+        else if (!await VersionSwitch.RemoveAsync(transaction, video!, version, ct))
+        {
+            return EditOutcome.UnknownVersion;
+        }
+
+        await transaction.AuditAsync("video.remove_version", videoId, [("version", $"{version}")], ct);
+        await transaction.CommitAsync(ct);
+        return EditOutcome.Accepted;
+    }
+
+    /// <summary>Removes replaced versions whose last viewers have had this long for pauses.</summary>
+    public async Task ExpireAsync(TimeSpan grace, CancellationToken ct)
+    {
+        var expired = await database.Source.ListAsync(
+            $"select video_id, version from video_versions where played_until < now() - $1 order by played_until limit {Batch}",
+            [grace],
+            row => (row.GetGuid(0), row.GetInt32(1)),
+            ct
+        );
+        foreach (var (videoId, version) in expired)
+        {
+            await using var transaction = await database.BeginAsync(ct);
+            if (await transaction.LockVideoAsync(videoId, ct) is { } video)
+            {
+                await VersionSwitch.RemoveAsync(transaction, video, version, ct);
+                await transaction.CommitAsync(ct);
+            }
+        }
+    }
+
+    /// <param name="version">The version whose file is used. Default: the served one.</param>
+    /// <param name="trim">Default: that version's range.</param>
+    private async Task<EditOutcome> EditAsync(Guid videoId, int? version, SourceRange? trim, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        var video = await transaction.LockVideoAsync(videoId, ct);
+        if (await CheckAsync(transaction, video, changesContent: true, ct) is not EditOutcome.Accepted and var refusal)
+        {
+            return refusal;
+        }
+
+        var served = (await FindAsync(transaction, video!, video!.Version, ct))!;
+        if ((version is { } number ? await FindAsync(transaction, video, number, ct) : served) is not var (wanted, seconds))
+        {
+            return EditOutcome.UnknownVersion;
+        }
+
+        if (trim is var (start, end))
+        {
+            wanted = wanted with { Range = new(start, end < Math.Round(seconds, 3) ? end : null) };
+            if (wanted.Range != SourceRange.Whole && Math.Round((wanted.Range.End ?? seconds) - start, 3) < MinTrimmedSeconds)
+            {
+                return EditOutcome.OutsideSource;
+            }
+        }
+
+        var kind = wanted.SourceKey == served.Content.SourceKey ? EditKind.Trim : EditKind.Replace;
+        if (
+            await VersionJobs.PendingAsync(transaction, videoId, ct) is { IsOpen: true } open
+            && (open.Content == wanted || open.Kind > kind)
+        )
+        {
+            return open.Content == wanted ? EditOutcome.Accepted : EditOutcome.Busy;
+        }
+
+        await transaction.AuditAsync(
+            trim is null ? "video.restore_version" : "video.trim",
+            videoId,
+            [("version", version?.ToString()), ("start", $"{wanted.Range.Start}"), ("end", wanted.Range.End?.ToString())],
+            ct
+        );
+        if (wanted == served.Content)
+        {
+            await VersionJobs.DiscardAsync(transaction, video, ct);
+        }
+        else
+        {
+            await VersionJobs.StartAsync(transaction, video, kind, wanted, ct);
+            await transaction.EnforceStorageQuotaAsync(video.OwnerId, 1, ct);
+        }
+
+        await transaction.CommitAsync(ct);
+        return EditOutcome.Accepted;
+    }
+
+    private static async Task<EditOutcome> CheckAsync(
+        LifecycleTransaction transaction,
+        LockedVideo? video,
+        bool changesContent,
+        CancellationToken ct
+    )
+    {
+        const string IsInChunkStore = "select withdrawn_at is null from chunk_uploads where video_id = $1";
+        return video is null || !VideoLifecycle.IsVisible(video.State) ? EditOutcome.UnknownVideo
+            : video.State != VideoState.Ready ? EditOutcome.NotReady
+            : changesContent && await transaction.Connection.ScalarAsync<bool>(IsInChunkStore, [video.Id], ct) ? EditOutcome.InChunkStore
+            : EditOutcome.Accepted;
+    }
+
+    private static Task<Found?> FindAsync(LifecycleTransaction transaction, LockedVideo video, int version, CancellationToken ct) =>
+        transaction.Connection.FirstAsync(
+            $"""
+            select p.source_key, {ServedRange.Columns}, {SourceSeconds} from video_versions p
+            where p.video_id = $1 and p.version = $2 and (p.version = $3 or p.played_until is not null)
+            """,
+            [video.Id, version, video.Version],
+            row => new Found(new(row.GetNullable<string>(0), ServedRange.Read(row, 1)), row.GetDouble(3)),
+            ct
+        );
+
+    private sealed record Found(VersionContent Content, double SourceSeconds);
+}

@@ -1,0 +1,66 @@
+using Lifecycle.Store.Versions;
+using VideoPlatform.Management.Jobs;
+using VideoPlatform.Management.Requests;
+
+namespace VideoPlatform.Management.Editing;
+
+/// <summary>The part of the file to show, in seconds of the untrimmed video.</summary>
+/// <param name="Start">Default: 0.</param>
+/// <param name="End">Exclusive. Default: the end of the file.</param>
+[StrictBody]
+public sealed record TrimRequest(double? Start = null, double? End = null);
+
+/// <param name="Time">The position in the video as viewers see it, in seconds.</param>
+public sealed record PosterRequest(double? Time);
+
+/// <param name="Status">processing, failed, current, or replaced: only viewers who have begun it still get it.</param>
+/// <param name="Start">Where it begins in its file, in seconds.</param>
+/// <param name="End">Where it ends there. Absent for the end of the file.</param>
+/// <param name="Duration">Seconds. Present once it is published.</param>
+/// <param name="SourceDuration">The same without a trim.</param>
+/// <param name="KeptUntil">When a replaced version is removed.</param>
+/// <param name="Job">With its progress or error. Absent once the version is published.</param>
+public sealed record VersionBody(
+    int Version,
+    string Status,
+    string? Filename,
+    double Start,
+    double? End,
+    double? Duration,
+    double? SourceDuration,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset? KeptUntil,
+    JobBody? Job
+)
+{
+    internal static VersionBody Of(VersionDetails version, JobBody? job, TimeSpan grace) =>
+        new(
+            version.Version,
+            job?.Status == "failed" ? "failed"
+                : version.JobId is not null ? "processing"
+                : version.PlayedUntil is null ? "current"
+                : "replaced",
+            version.FileName,
+            version.Range.Start,
+            version.Range.End,
+            Rounded(version.Seconds),
+            Rounded(version.SourceSeconds),
+            version.CreatedAt,
+            version.PlayedUntil + grace,
+            job
+        );
+
+    private static double? Rounded(double? seconds) => seconds is { } known ? Math.Round(known, 3) : null;
+}
+
+/// <param name="Versions">Newest first.</param>
+public sealed record VersionsBody(IReadOnlyList<VersionBody> Versions);
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
+[JsonSerializable(typeof(TrimRequest))]
+[JsonSerializable(typeof(PosterRequest))]
+[JsonSerializable(typeof(VersionsBody))]
+internal sealed partial class EditJson : JsonSerializerContext;

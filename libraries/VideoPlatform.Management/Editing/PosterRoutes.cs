@@ -1,0 +1,104 @@
+using Lifecycle.Store.Versions;
+using VideoPlatform.Management.Limiting;
+using VideoPlatform.Management.Videos;
+
+namespace VideoPlatform.Management.Editing;
+
+/// <summary>A video's <c>/poster</c>.</summary>
+internal static class PosterRoutes
+{
+    private const string Changed = "The video. Its `poster` address stays the same, and caches follow within seconds.";
+
+    public static void Map(RouteGroupBuilder video)
+    {
+        video
+            .MapGet("/poster", GetAsync)
+            .Describe("getOwnPoster", "Get the poster, without the delay of caches")
+            .Returns(200, "A JPEG.", new("image/jpeg"))
+            .Fails(Problems.UnknownRoute);
+        video
+            .MapPut("/poster", PutImageAsync)
+            .TakesLargeBodies()
+            .Describe("uploadPoster", "Use an image as the poster")
+            .Note($"{PosterMaker.ImageRule} It is turned upright, scaled down, and stored without its metadata.")
+            .Takes(new("application/octet-stream"))
+            .Returns<VideoBody>(200, Changed, VideoExamples.Video)
+            .Fails(Problems.EditConflict, Problems.TooLarge, Problems.NotImage, Problems.StorageQuotaExceeded);
+        video
+            .MapPost("/poster", ChooseFrameAsync)
+            .Describe("choosePoster", "Use a frame of the video as the poster")
+            .Takes<PosterRequest>("""{"time":42.5}""")
+            .Returns<VideoBody>(200, Changed, VideoExamples.Video)
+            .Fails(Problems.NotReady, Problems.EditConflict, Problems.StorageQuotaExceeded);
+        video
+            .MapDelete("/poster", ResetAsync)
+            .Describe("resetPoster", "Return to the automatic poster")
+            .Returns(204, "The chosen poster is removed.");
+    }
+
+    private static async Task<IResult> GetAsync(
+        string videoId,
+        Caller caller,
+        VideoStore videos,
+        PosterMaker maker,
+        CancellationToken ct
+    ) =>
+        await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video ? Problems.UnknownVideo.ToResult()
+        : await maker.CurrentAsync(video, ct) is { } jpeg ? Results.Bytes(jpeg, "image/jpeg")
+        : Problems.UnknownRoute.ToResult("The video has no poster.");
+
+    private static Task<IResult> PutImageAsync(
+        string videoId,
+        HttpRequest request,
+        Caller caller,
+        VideoStore videos,
+        PosterMaker maker,
+        CancellationToken ct
+    ) => ChangeAsync(videoId, request, caller, videos, maker.Requests, id => maker.FromImageAsync(id, request, ct), ct);
+
+    private static Task<IResult> ChooseFrameAsync(
+        string videoId,
+        PosterRequest body,
+        HttpRequest request,
+        Caller caller,
+        VideoStore videos,
+        PosterMaker maker,
+        CancellationToken ct
+    ) => ChangeAsync(videoId, request, caller, videos, maker.Requests, id => maker.FromFrameAsync(id, body.Time, ct), ct);
+
+    private static async Task<IResult> ResetAsync(
+        string videoId,
+        Caller caller,
+        VideoStore videos,
+        PosterStore posters,
+        CancellationToken ct
+    ) =>
+        await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video
+        && await posters.ResetAsync(video.Id, ct) != TransitionOutcome.Missing
+            ? TypedResults.NoContent()
+            : Problems.UnknownVideo.ToResult();
+
+    private static async Task<IResult> ChangeAsync(
+        string videoId,
+        HttpRequest request,
+        Caller caller,
+        VideoStore videos,
+        ConcurrencyLimit limit,
+        Func<Guid, Task<ProblemResult?>> make,
+        CancellationToken ct
+    )
+    {
+        using var place = limit.TryEnter(ClientKey.Of(caller));
+        if (place is null)
+        {
+            return Problems.TooManyRequests.ToResult();
+        }
+
+        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
+        {
+            return Problems.UnknownVideo.ToResult();
+        }
+
+        return await make(video.Id) ?? (IResult)TaggedVideo.Of(await videos.FindAsync(video.Id, ct) ?? video, request);
+    }
+}

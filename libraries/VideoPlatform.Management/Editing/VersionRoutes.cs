@@ -1,0 +1,141 @@
+using System.Globalization;
+using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Jobs;
+using Lifecycle.Store.Versions;
+using VideoPlatform.Management.Jobs;
+using VideoPlatform.Management.Videos;
+
+namespace VideoPlatform.Management.Editing;
+
+/// <summary>A video's <c>/trim</c> and <c>/versions</c>. Every route responds with the list of versions.</summary>
+internal sealed class VersionRoutes(VideoStore videos, VersionStore versions, JobStore jobs, IOptions<VideoOptions> options)
+{
+    private const string Started = "The versions. The first is being made, unless the video is already as requested.";
+    private const string ListExample = """
+        {"versions":[{"version":2,"status":"current","filename":"talk.mp4","start":12.5,"end":600,"duration":587.5,
+        "source_duration":640,"created_at":"2025-01-17T10:30:00Z"}]}
+        """;
+
+    public static void Map(RouteGroupBuilder video)
+    {
+        Problem[] refusals = [Problems.NotReady, Problems.EditConflict, Problems.StorageQuotaExceeded];
+        video
+            .MapGet("/versions", ListAsync)
+            .Describe("listVersions", "List the served version, one that is being made, and replaced ones")
+            .Returns<VersionsBody>(200, "The versions.", ListExample);
+        video
+            .MapPut("/trim", TrimAsync)
+            .Describe("trimVideo", "Show only a part of the video's file")
+            .Note("The video stays ready and plays meanwhile. The file is kept whole, so a later trim can show more again.")
+            .Takes<TrimRequest>("""{"start":12.5,"end":600}""")
+            .Returns<VersionsBody>(202, Started, ListExample)
+            .Fails(refusals);
+        video
+            .MapDelete("/trim", UntrimAsync)
+            .Describe("untrimVideo", "Show the whole file again")
+            .Returns<VersionsBody>(202, Started, ListExample)
+            .Fails([Problems.Forbidden, .. refusals]);
+        video
+            .MapPost("/versions/{version}/restore", RestoreAsync)
+            .Describe("restoreVersion", "Publish the file and trim of a replaced version again")
+            .Returns<VersionsBody>(202, Started, ListExample)
+            .Fails(refusals);
+        video
+            .MapDelete("/versions/{version}", RemoveAsync)
+            .Describe("deleteVersion", "Cancel an unpublished version, or remove a replaced one now")
+            .Returns<VersionsBody>(200, "The remaining versions. Caches drop a replaced one within 60 s.", ListExample)
+            .Fails(Problems.NotReady, Problems.EditConflict);
+    }
+
+    private static Task<IResult> ListAsync(string videoId, Caller caller, VersionRoutes routes, CancellationToken ct) =>
+        routes.RunAsync(videoId, caller, Status200OK, (_, _) => Task.FromResult<ProblemResult?>(null), ct);
+
+    private static Task<IResult> TrimAsync(
+        string videoId,
+        TrimRequest request,
+        Caller caller,
+        VersionRoutes routes,
+        CancellationToken ct
+    ) =>
+        routes.RunAsync(
+            videoId,
+            caller,
+            Status202Accepted,
+            async (store, video) =>
+                request is (null, null) or not (null or >= 0, null or >= 0)
+                    ? Problems.InvalidField.ToResult("Send start, end or both, in seconds from 0.")
+                    : (await store.TrimAsync(video.Id, new(request.Start ?? 0, request.End), ct)).Refusal(),
+            ct
+        );
+
+    private static async Task<IResult> UntrimAsync(
+        string videoId,
+        HttpContext context,
+        Caller caller,
+        VersionRoutes routes,
+        CancellationToken ct
+    ) =>
+        context.User.IsInRole(nameof(Role.Viewer)) // unlike other deletions, this one publishes something
+            ? Problems.Forbidden.ToResult("A viewer can only watch. Ask an admin for the user role.")
+            : await routes.RunAsync(
+                videoId,
+                caller,
+                Status202Accepted,
+                async (store, video) => (await store.TrimAsync(video.Id, SourceRange.Whole, ct)).Refusal(),
+                ct
+            );
+
+    private static Task<IResult> RestoreAsync(string videoId, string version, Caller caller, VersionRoutes routes, CancellationToken ct) =>
+        routes.RunAsync(
+            videoId,
+            caller,
+            Status202Accepted,
+            async (store, video) => (await store.RestoreAsync(video.Id, NumberOf(version), ct)).Refusal(),
+            ct
+        );
+
+    private static Task<IResult> RemoveAsync(string videoId, string version, Caller caller, VersionRoutes routes, CancellationToken ct) =>
+        routes.RunAsync(
+            videoId,
+            caller,
+            Status200OK,
+            async (store, video) =>
+                NumberOf(version) == video.Version
+                    ? Problems.EditConflict.ToResult("This is the current version. Restore another one, or delete the video.")
+                    : (await store.RemoveAsync(video.Id, NumberOf(version), ct)).Refusal(),
+            ct
+        );
+
+    private static int NumberOf(string version) =>
+        int.TryParse(version, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
+
+    private async Task<IResult> RunAsync(
+        string videoId,
+        Caller caller,
+        int status,
+        Func<VersionStore, VideoDetails, Task<ProblemResult?>> change,
+        CancellationToken ct
+    )
+    {
+        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
+        {
+            return Problems.UnknownVideo.ToResult();
+        }
+
+        if (await change(versions, video) is { } refusal)
+        {
+            return refusal;
+        }
+
+        List<VersionBody> listed = [];
+        foreach (var version in await versions.ListAsync(video.Id, ct))
+        {
+            var job = version.JobId is { } jobId && await jobs.FindAsync(jobId, ct) is { } found ? JobBody.Of(found) : null;
+            listed.Add(VersionBody.Of(version, job, TimeSpan.FromHours(options.Value.OldVersionHours)));
+        }
+
+        return PlainJson.Answer(new VersionsBody(listed), EditJson.Default.VersionsBody, statusCode: status);
+    }
+}
