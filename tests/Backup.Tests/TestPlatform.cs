@@ -132,12 +132,13 @@ internal sealed class TestPlatform : IAsyncDisposable
     }
 
     /// <summary>Starts Streaming.Api.</summary>
-    public async Task<Uri> StartStreamingAsync()
+    public async Task<Uri> StartStreamingAsync(params string[] settings)
     {
         var app = Streaming.Api.StreamingApi.Build([
             .. _usual,
             .. Store.SettingsOf("streaming_api").Select(setting => $"--{setting.Name}={setting.Value}"),
             $"--ChunkStore:MetadataUrl={MetadataUrl}",
+            .. settings,
         ]);
         await app.StartAsync();
         _running.Push(app);
