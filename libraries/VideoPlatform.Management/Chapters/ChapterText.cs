@@ -11,7 +11,7 @@ public static partial class ChapterText
     /// <summary>The end of a range is ignored.</summary>
     private const string Stamp = $@"(?<time>{Time})(?:\s*[-–—]\s*{Time})?";
 
-    private const string Separators = " \t\u00A0-–—:|,;•·→";
+    private const string Separators = " -–—:|,;•·→";
 
     /// <summary>
     /// Finds a list of at least two chapters that starts at 0:00. Other times in a description, such as office hours, make no chapters.
@@ -46,6 +46,12 @@ public static partial class ChapterText
 
     private static Line? ReadLine(string line)
     {
+        if (line is ['"', _, .., '"'] && CellBorder().IsMatch(line)) // a spreadsheet's row
+        {
+            line = CellBorder().Replace(line[1..^1], " ").Replace("\"\"", "\"");
+        }
+
+        line = line.Replace('\t', ' ').Replace('\u00A0', ' ');
         var first = TimeFirst().Match(line);
         var match = first.Success ? first : TimeLast().Match(line);
         var separators = Separators.ToCharArray();
@@ -56,7 +62,7 @@ public static partial class ChapterText
         }
 
         var start = match.Groups["time"].Value.Replace(',', '.').Split(':').Aggregate(0.0, (sum, part) => (sum * 60) + double.Parse(part));
-        return new(new(start, title.Replace('\t', ' ')), first.Success);
+        return new(new(start, title), first.Success);
     }
 
     private sealed record Line(VideoChapter Chapter, bool IsTimeFirst);
@@ -71,6 +77,9 @@ public static partial class ChapterText
 
     [GeneratedRegex($@"[\[(]?(?<![0-9]:?){Stamp}[\])]?\z", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex TimeLast();
+
+    [GeneratedRegex("\"[\t,;]\"", RegexOptions.None, 1000)]
+    private static partial Regex CellBorder();
 
     /// <summary>Pasted text has byte order marks, zero-width spaces and direction marks.</summary>
     [GeneratedRegex(@"[\uFEFF\u200B\u200E\u200F]", RegexOptions.None, 1000)]
