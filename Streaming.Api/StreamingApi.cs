@@ -5,6 +5,7 @@ using Lifecycle.Store.Objects;
 using Lifecycle.Store.Videos;
 using Microsoft.AspNetCore.Connections;
 using Storage.Protocol.Chunks;
+using Streaming.Api.Analytics;
 using Streaming.Api.Delivery;
 using Streaming.Api.Edge;
 using Streaming.Api.Live;
@@ -48,7 +49,7 @@ public static class StreamingApi
         builder.Services.AddVideoEvents<VideoCacheUpdater>();
         builder.Services.AddHostedService(services => services.GetRequiredService<VideoCacheUpdater>());
 
-        builder.Services.AddLiveStreams();
+        builder.Services.AddLiveStreams().AddBeacons();
 
         // 5. Connections.
         builder.Services.AddSingleton<IMemoryPoolFactory<byte>, TransportMemory>();
@@ -66,9 +67,10 @@ public static class StreamingApi
         app.UseTrailingSlashRedirect();
 
         // 6. Routes.
-        var playback = app.Tagged("Playback", "HLS. Every client that knows the id can play it.");
+        var playback = app.Tagged("Playback", "HLS and DASH. Every client that knows the id can play it.");
         app.Services.GetRequiredService<VideoEndpoints>().Map(playback);
         app.Services.GetRequiredService<LiveEndpoints>().Map(playback);
+        playback.MapBeacons();
         app.MapMethods("/health", [HttpMethods.Get, HttpMethods.Head], static () => TypedResults.Json(new { status = "ok" }));
         app.MapDefaultEndpoints();
         return app;

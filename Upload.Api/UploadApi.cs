@@ -3,6 +3,7 @@ using Lifecycle.Store.Database;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Outbox;
 using Upload.Api.Chunks;
+using Upload.Api.Imports;
 using Upload.Api.OpenApi;
 using Upload.Api.Status;
 using Upload.Api.Uploads;
@@ -39,7 +40,7 @@ public static class UploadApi
         builder.Services.AddManagement();
 
         // 4. The ways to upload, and the status of an upload's video.
-        builder.Services.AddUploads().AddFormUploads().AddUploadSessions().AddTus().AddUploadTokens().AddStatusStreams();
+        builder.Services.AddUploads().AddFormUploads().AddUploadSessions().AddTus().AddUploadTokens().AddImports().AddStatusStreams();
         builder.Services.AddBodies(SessionJson.Default, UploadTokenJson.Default, ChunkUploadJson.Default);
         configure?.Invoke(builder);
 
@@ -61,6 +62,7 @@ public static class UploadApi
         app.MapUploadSessions();
         app.MapTus();
         app.MapUploadTokens();
+        app.MapImports();
         app.MapChunkUploads();
         app.MapStatus();
         app.MapManagement();

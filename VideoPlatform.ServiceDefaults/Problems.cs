@@ -93,6 +93,7 @@ public static class Problems
     public static readonly Problem UnknownUpload = new("unknown-upload", 404, "There is no such upload, or it has expired.");
     public static readonly Problem UnknownUploadToken = new("unknown-upload-token", 404, "There is no such upload token.");
     public static readonly Problem UnknownJob = new("unknown-job", 404, "There is no such job.");
+    public static readonly Problem UnknownImport = new("unknown-import", 404, "There is no such import.");
     public static readonly Problem UnknownDeadLetter = new("unknown-dead-letter", 404, "There is no such entry in the dead letter queue.");
     public static readonly Problem UnknownWebhook = new("unknown-webhook", 404, "There is no such webhook.");
     public static readonly Problem UnknownDelivery = new("unknown-delivery", 404, "There is no such delivery of this webhook.");

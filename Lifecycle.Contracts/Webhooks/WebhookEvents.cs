@@ -45,6 +45,9 @@ public static class WebhookEvents
     /// <summary>A resumable upload was not finished in time and was removed.</summary>
     public const string UploadExpired = "upload.expired";
 
+    /// <summary>An import ended without a video. Not sent when its owner cancels it.</summary>
+    public const string ImportFailed = "import.failed";
+
     /// <summary>The encoder is running, and viewers can be let in.</summary>
     public const string StreamReady = "stream.ready";
 
@@ -80,6 +83,7 @@ public static class WebhookEvents
         VideoUpdated,
         VideoRestored,
         UploadExpired,
+        ImportFailed,
         StreamReady,
         StreamCompleted,
         StreamFailed,

@@ -51,6 +51,8 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
             {
                 Video = track is VideoRendition video ? new(video.Width, video.Height, video.FrameRate) : null,
                 Audio = track is AudioRendition audio ? new(audio.Label, audio.Language, audio.Channels, audio.IsDefault) : null,
+                Timescale = track.Timescale,
+                Start = track.Segments is [var first, ..] ? first.Start : 0,
             };
 
         IEnumerable<PresentedSegment> SegmentsOf(Track track) =>
@@ -70,6 +72,12 @@ public sealed record PresentedTrack(string Name, string Codecs, long Peak, long 
     public PresentedVideo? Video { get; init; }
 
     public PresentedAudio? Audio { get; init; }
+
+    /// <summary>Ticks per second in its segments. Not known of a live stream.</summary>
+    public int Timescale { get; init; }
+
+    /// <summary>The media time of its first segment, in ticks.</summary>
+    public long Start { get; init; }
 
     /// <summary>Whether it only continues for players that have chosen it earlier.</summary>
     public bool IsRetired { get; init; }

@@ -14,6 +14,9 @@ internal sealed class PrivatePlaylists(Catalogue catalogue)
     public ServedText? Multivariant(PlaybackGrant grant) =>
         HlsWriter.Multivariant(_all.For(grant)) is { } text ? new(text, HlsWriter.ContentType) : null;
 
+    public ServedText? Dash(PlaybackGrant grant) =>
+        DashWriter.Manifest(_all.For(grant)) is { } text ? new(text, DashWriter.ContentType) : null;
+
     public ServedText? Find(string name, PlaybackGrant grant) =>
         HlsWriter.Media(_all.For(grant), name) is { } text ? new(text, HlsWriter.ContentType) : null;
 

@@ -24,6 +24,7 @@ public sealed class ServedVideo
     private readonly Dictionary<string, ServedText> _playlists = [];
     private readonly PrivatePlaylists? _private;
     private readonly ServedText? _multivariant;
+    private readonly ServedText? _dash;
     private readonly ServedText? _storyboard;
     private readonly ServedVideo[] _kept;
 
@@ -41,6 +42,7 @@ public sealed class ServedVideo
         {
             var presentation = Presentation.Of(catalogue);
             _multivariant = HlsWriter.Multivariant(presentation) is { } variants ? new(variants, HlsWriter.ContentType) : null;
+            _dash = DashWriter.Manifest(presentation) is { } mpd ? new(mpd, DashWriter.ContentType) : null;
             _storyboard = StoryboardTrack.Render(catalogue) is { } cues ? new(cues, StoryboardTrack.ContentType) : null;
             foreach (var name in catalogue.Tracks.SelectMany(track => (string[])[track.Name, track.Name + TrackName.IFramesSuffix]))
             {
@@ -72,6 +74,7 @@ public sealed class ServedVideo
 
         Weight =
             (_multivariant?.Weight ?? 0)
+            + (_dash?.Weight ?? 0)
             + Conformance.Weight
             + kept.Sum(old => old.Weight)
             + _playlists.Values.Sum(text => text.Weight)
@@ -131,6 +134,8 @@ public sealed class ServedVideo
 
     /// <returns>Null if the grant allows no track.</returns>
     public ServedText? Multivariant(PlaybackGrant? grant) => grant is null ? _multivariant : _private?.Multivariant(grant);
+
+    public ServedText? Dash(PlaybackGrant? grant) => grant is null ? _dash : _private?.Dash(grant);
 
     public ServedText? FindPlaylist(string name, PlaybackGrant? grant) =>
         grant is null ? _playlists.GetValueOrDefault(name) : _private?.Find(name, grant);

@@ -16,6 +16,10 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
         var group = routes.MapGroup("/stream/{videoId}");
         MapRead("/manifest", SendManifestAsync, IsEarly);
         MapRead("/manifest.m3u8", SendManifestAsync, IsEarly);
+        MapRead("/manifest.mpd", (context, video, grant) => SendManifestAsync(context, video, grant, video.Dash(grant)))
+            .Describe("getDashManifest", "Get the DASH manifest of a video")
+            .Reads(StreamingDocument.Token)
+            .Returns<string>(200, "A static MPD over the segments of HLS.", mediaType: "application/dash+xml");
         MapRead(
             "/manifest/{track}",
             (context, video, grant) =>
@@ -115,7 +119,10 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
         return answer.Problem!.ExecuteAsync(context);
     }
 
-    private Task SendManifestAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant)
+    private Task SendManifestAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant) =>
+        SendManifestAsync(context, video, grant, video.Multivariant(grant));
+
+    private Task SendManifestAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant, ServedText? manifest)
     {
         if (video.Extent == Extent.Abandoned)
         {
@@ -127,14 +134,7 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
             views.Add(Guid.ParseExact(context.RouteValue("videoId"), "D"));
         }
 
-        return SendAsync(
-            context,
-            video,
-            video.Multivariant(grant),
-            grant,
-            Problems.UnknownTrack,
-            "The token's max_height excludes every rendition."
-        );
+        return SendAsync(context, video, manifest, grant, Problems.UnknownTrack, "The token's max_height excludes every rendition.");
     }
 
     private Task SendImageAsync(HttpContext context, ServedObject? image, PlaybackGrant? grant) =>

@@ -26,6 +26,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ["name"] = ("The name of an output file, as in the playlist.", Problems.UnknownRoute),
         ["entryId"] = ("The entry's id.", Problems.UnknownDeadLetter),
         ["uploadId"] = ("The upload's id.", Problems.UnknownUpload),
+        ["importId"] = ("The import's id.", Problems.UnknownImport),
         ["partNumber"] = ("1 to the upload's total_parts.", null),
         ["version"] = ("The version's number.", Problems.UnknownVersion),
         ["webhookId"] = ("The webhook's id.", Problems.UnknownWebhook),

@@ -7,7 +7,7 @@ namespace Upload.Api.Uploads;
 /// Splits a stream into parts and sends them to an S3 multipart upload while the next part is read. At most two parts are being sent and
 /// one is being filled, whatever the file's size.
 /// </summary>
-internal sealed class PartWriter(ObjectStore objects, string key, string uploadId, int partBytes) : IAsyncDisposable
+internal sealed class PartWriter(ObjectStore objects, string key, string uploadId, int partBytes, int firstPart = 1) : IAsyncDisposable
 {
     private const int InFlight = 2;
 
@@ -22,7 +22,7 @@ internal sealed class PartWriter(ObjectStore objects, string key, string uploadI
     /// </returns>
     public async Task<IReadOnlyList<UploadedPart>?> WriteAsync(Stream source, long maxBytes, CancellationToken ct)
     {
-        for (var number = 1; ; number++)
+        for (var number = firstPart; ; number++)
         {
             var buffer = _free.TryPop(out var used) ? used : Rent();
             var room = (int)Math.Min(partBytes, maxBytes + 1);

@@ -19,6 +19,7 @@ internal static class ActionRoutes
         MapVideos(own);
         own.MapVideoBatch();
         own.MapJobActions();
+        own.MapFileActions();
         own.MapModerationActions();
         MapStreams(own);
         own.MapAccountActions();

@@ -122,6 +122,11 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
             request.ForwardClient(context);
             request.Headers.Referrer = new($"{context.Request.Scheme}://{context.Request.Host}/"); // the page that plays
             request.Headers.UserAgent.TryParseAdd(context.Request.Headers.UserAgent.ToString()); // names the login in the account's list
+            if (asStream && context.Request.GetTypedHeaders() is { Range: not null })
+            {
+                request.Headers.TryAddWithoutValidation("Range", [.. context.Request.Headers.Range]);
+                request.Headers.TryAddWithoutValidation("If-Range", [.. context.Request.Headers.IfRange]);
+            }
         }
 
         var completion = asStream ? HttpCompletionOption.ResponseHeadersRead : HttpCompletionOption.ResponseContentRead;

@@ -12,6 +12,7 @@ public sealed record Video
     public string? Language { get; init; }
     public JsonObject? Metadata { get; init; }
     public string? Visibility { get; init; }
+    public bool AllowDownload { get; init; }
     public string? Filename { get; init; }
     public long? Size { get; init; }
     public double? Duration { get; init; }
@@ -60,7 +61,7 @@ public sealed record Rendition(string Name, int? Width, int? Height, long? Bitra
 
 public sealed record VideoWarning(string Code, string Message);
 
-public sealed record Playback(string Hls, string? Watch, string? Embed);
+public sealed record Playback(string Hls, string? Watch, string? Embed, string? Dash = null, string? Mp4 = null);
 
 public sealed record DownloadInfo(string Url, string? ContentType, long? Size, int? Height);
 

@@ -2,6 +2,7 @@
 import 'hls-video-element';
 import 'media-chrome';
 import 'media-chrome/menu';
+import { beacon } from './player/beacon.ts';
 import { chapters } from './player/chapters.ts';
 import { failures } from './player/failures.js';
 import { keys } from './player/keys.js';
@@ -32,6 +33,7 @@ function prepare(player) {
   moments(player, video);
   next(player, video);
   quality(player, video);
+  beacon(player, video);
   if (video.autoplay) startsAlone(video, () => show('muted'));
 
   // Every load makes another hls.js. The parts above listen to it from its beginning, because a request can fail before the next event.

@@ -4,8 +4,10 @@ using Lifecycle.Store.Monitoring;
 using Lifecycle.Store.Playback;
 using Lifecycle.Store.Webhooks;
 using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Analytics;
 using VideoPlatform.Management.Audit;
 using VideoPlatform.Management.Authors;
+using VideoPlatform.Management.Downloads;
 using VideoPlatform.Management.Editing;
 using VideoPlatform.Management.Events;
 using VideoPlatform.Management.Jobs;
@@ -31,7 +33,17 @@ public static class ManagementApi
         services.AddModeration().AddUsage().AddAudit();
         services.AddChapters().AddAuthors().AddPlaylists().AddShareLinks();
         services.AddBodies(AccountJson.Default, VideoJson.Default, PlaybackBodyJson.Default, JobBodyJson.Default, WebhookBodyJson.Default);
-        return services.AddAccounts().AddLimits().AddAccountEvents().AddVideoDeletion().AddVideos().AddJobs().AddWebhooks().AddMonitoring();
+        return services
+            .AddAccounts()
+            .AddLimits()
+            .AddAccountEvents()
+            .AddVideoDeletion()
+            .AddVideos()
+            .AddJobs()
+            .AddDownloads()
+            .AddAnalytics()
+            .AddWebhooks()
+            .AddMonitoring();
     }
 
     /// <summary>Reads and writes JSON as in the Transcoding API. Members in camelCase set their names explicitly.</summary>
@@ -57,6 +69,8 @@ public static class ManagementApi
         routes.MapJobs();
         routes.MapModeration();
         routes.MapUsage();
+        routes.MapDownloads();
+        routes.MapAnalytics();
         routes.MapAudit();
         routes.MapWebhooks();
         routes.MapMonitoring();

@@ -1,6 +1,12 @@
 using System.Buffers.Binary;
+using System.Runtime.InteropServices;
 
 namespace VideoPlatform.Media.Boxes;
+
+/// <summary>A sample as its moof describes it.</summary>
+/// <param name="Offset">From the beginning of the moof.</param>
+[StructLayout(LayoutKind.Auto)]
+internal readonly record struct RunEntry(long Decode, int Composition, uint Duration, bool IsSync, int Offset, int Size);
 
 /// <summary>Reads fragmented MP4, one fragment at a time. Memory use is bounded by the largest fragment.</summary>
 /// <param name="isLive">Whether the stream is an encoder's pipe. An incomplete box ends it, because a killed encoder leaves one.</param>
@@ -51,17 +57,27 @@ internal sealed class FragmentReader(Stream stream, bool isLive = false)
     }
 
     /// <summary>The samples of one moof and its mdat, both with their headers.</summary>
-    private static List<Sample> Samples(ReadOnlyMemory<byte> moof, ReadOnlyMemory<byte> mdat)
+    private static List<Sample> Samples(ReadOnlyMemory<byte> moof, ReadOnlyMemory<byte> mdat) =>
+        Entries(moof)
+            .ConvertAll(each => new Sample(
+                each.Decode + each.Composition,
+                each.Duration,
+                each.IsSync,
+                mdat.Slice(each.Offset - moof.Length, each.Size)
+            ));
+
+    /// <param name="moof">With its header. What follows it can be incomplete.</param>
+    public static List<RunEntry> Entries(ReadOnlyMemory<byte> moof)
     {
         var traf = Box.Find(moof, "moof/traf").Body;
         var defaults = Defaults(Box.Find(traf, "tfhd").Body.Span);
         var tfdt = Box.Find(traf, "tfdt").Body.Span;
         var decode = tfdt[0] == 1 ? BinaryPrimitives.ReadInt64BigEndian(tfdt[4..]) : BinaryPrimitives.ReadUInt32BigEndian(tfdt[4..]);
 
-        var samples = new List<Sample>();
+        var samples = new List<RunEntry>();
         foreach (var trun in Box.Enumerate(traf).Where(box => box.Type == "trun"))
         {
-            decode = AddRun(trun.Body.Span, defaults, decode, mdat, moof.Length, samples);
+            decode = AddRun(trun.Body.Span, defaults, decode, samples);
         }
         return samples;
     }
@@ -70,15 +86,12 @@ internal sealed class FragmentReader(Stream stream, bool isLive = false)
         ReadOnlySpan<byte> trun,
         (uint Duration, uint Size, uint Flags) defaults,
         long decode,
-        ReadOnlyMemory<byte> mdat,
-        int moofLength,
-        List<Sample> samples
+        List<RunEntry> samples
     )
     {
         var flags = Next(ref trun) & 0xFF_FFFF;
         var count = Next(ref trun);
-        var offset =
-            (flags & 0x1) != 0 ? (int)Next(ref trun) - moofLength : throw new InvalidDataException("A trun box has no data offset.");
+        var offset = (flags & 0x1) != 0 ? (int)Next(ref trun) : throw new InvalidDataException("A trun box has no data offset.");
         var firstFlags = (flags & 0x4) != 0 ? Next(ref trun) : (uint?)null;
         for (var i = 0; i < count; i++)
         {
@@ -89,7 +102,7 @@ internal sealed class FragmentReader(Stream stream, bool isLive = false)
                 : i == 0 && firstFlags is { } first ? first
                 : defaults.Flags;
             var composition = (flags & 0x800) != 0 ? (int)Next(ref trun) : 0;
-            samples.Add(new Sample(decode + composition, duration, (sampleFlags & NonSync) == 0, mdat.Slice(offset, size)));
+            samples.Add(new(decode, composition, duration, (sampleFlags & NonSync) == 0, offset, size));
             decode += duration;
             offset += size;
         }

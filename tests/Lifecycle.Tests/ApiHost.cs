@@ -61,6 +61,7 @@ public sealed class ApiHost : IAsyncDisposable
             ("Access:OpenUpload", "true"),
             ("Cors:WriteOrigins:0", "https://example.com"),
             ("Uploads:LookSeconds", "30"),
+            ("Imports:MaxConcurrent", "0"), // a random or example URL is never fetched
             ("ratelimit:requestsPerSecond", "10000"),
             ("ratelimit:burst", "10000"),
             ("ratelimit:loginsPerMinute", "60000"),

@@ -39,7 +39,7 @@ grant select, insert, update on webhook_deliveries to live_api, processing_worke
 -- Playback: reads what is played, counts views.
 grant select on videos, video_versions, early_segments, jobs, edge_copies, streams, live_sessions, live_tracks, live_segments to streaming_api;
 grant select (job_id) on dead_letters to streaming_api;
-grant select, insert, update on video_views to streaming_api;
+grant select, insert, update on video_views, viewing_days, viewing_batches to streaming_api;
 grant select (id, owner_id, public_key) on signing_keys to streaming_api;
 
 -- The triggers that keep totals run with the owner's rights. No service may call their functions, or attach them to a table of its own.

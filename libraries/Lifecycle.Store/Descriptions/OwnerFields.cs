@@ -30,6 +30,9 @@ public sealed record OwnerFields(
 
     private const string Untitled = "Untitled";
 
+    /// <summary>Whether those who can watch the video can also download it as an MP4.</summary>
+    public bool AllowsDownload { get; init; }
+
     public static bool NeedsToken(string? visibility) => visibility is Private or Internal;
 
     /// <returns>The title, or else the name of the file without its extension.</returns>

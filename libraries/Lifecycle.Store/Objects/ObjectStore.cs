@@ -157,7 +157,8 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
     /// <returns>Null if the object does not exist.</returns>
     public Task<Stream?> OpenReadAsync(string key, long from, CancellationToken ct) => OpenReadAsync(key, from, last: null, ct);
 
-    private async Task<Stream?> OpenReadAsync(string key, long from, long? last, CancellationToken ct)
+    /// <summary>The same, up to and including byte <paramref name="last"/>.</summary>
+    public async Task<Stream?> OpenReadAsync(string key, long from, long? last, CancellationToken ct)
     {
         try
         {

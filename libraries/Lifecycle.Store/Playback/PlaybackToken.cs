@@ -13,7 +13,7 @@ namespace Lifecycle.Store.Playback;
 /// <param name="MaxHeight">The largest rendition, by its shorter side: 720 allows 1280x720 and 720x1280.</param>
 /// <param name="Cidr">Networks or addresses of viewers.</param>
 /// <param name="Referrer">Hosts whose pages may play the video. <c>*.example.com</c> stands for all hosts below a domain.</param>
-/// <param name="Download">Whether the files that transcode jobs made of the video may be downloaded.</param>
+/// <param name="Download">Whether the video's MP4 and the files of its transcode jobs may be downloaded.</param>
 /// <param name="WhileInternal">Marks a member's token, which ends when the video becomes private.</param>
 public sealed record PlaybackClaims(
     string? Sub,

@@ -24,11 +24,20 @@ public sealed partial class VideoStore
             || await connection.ExecuteAsync(
                 $"""
                 update videos v set title = $2, description = $3, tags = $4, language = $5, metadata = $6::jsonb, visibility = $7,
-                    updated_at = now()
-                where id = $1 and (title, description, tags, language, metadata, {OwnerFields.VisibilitySql})
-                    is distinct from ($2::text, $3::text, $4::text[], $5::text, $6::jsonb, $7::text)
+                    allows_download = $8, updated_at = now()
+                where id = $1 and (title, description, tags, language, metadata, {OwnerFields.VisibilitySql}, allows_download)
+                    is distinct from ($2::text, $3::text, $4::text[], $5::text, $6::jsonb, $7::text, $8::boolean)
                 """,
-                [videoId, fields.Title, fields.Description, fields.Tags.ToArray(), fields.Language, fields.Metadata, fields.Visibility],
+                [
+                    videoId,
+                    fields.Title,
+                    fields.Description,
+                    fields.Tags.ToArray(),
+                    fields.Language,
+                    fields.Metadata,
+                    fields.Visibility,
+                    fields.AllowsDownload,
+                ],
                 ct
             ) == 0
         )
@@ -51,7 +60,15 @@ public sealed partial class VideoStore
         await transaction.AuditAsync(
             "video.update",
             videoId,
-            [("visibility", fields.Visibility == video.Fields.Visibility ? null : fields.Visibility)],
+            [
+                ("visibility", fields.Visibility == video.Fields.Visibility ? null : fields.Visibility),
+                (
+                    "allow_download",
+                    fields.AllowsDownload == video.Fields.AllowsDownload ? null
+                    : fields.AllowsDownload ? "true"
+                    : "false"
+                ),
+            ],
             ct
         );
         await transaction.CommitAsync(ct);

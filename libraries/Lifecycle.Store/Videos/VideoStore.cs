@@ -86,13 +86,13 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             coalesce(p.media, v.probe)::text, v.created_at, v.updated_at, {EdgeCopies.StateSql},
             {OwnerFields.Columns}, p.created_at, {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql},
         v.takedown_reason, v.taken_down_at,
-        v.version, {ServedRange.Columns}, v.source_key, v.poster::text
+        v.version, {ServedRange.Columns}, v.source_key, v.poster::text, v.allows_download
         """;
 
     internal const string Tables = "from videos v left join video_versions p on p.video_id = v.id and p.version = v.version";
 
     /// <summary>The index of the first column after <see cref="Columns"/>.</summary>
-    internal const int ColumnCount = 28;
+    internal const int ColumnCount = 29;
 
     public Task<VideoDetails?> FindAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync($"{Select} where v.id = $1 and v.state = any($2)", [videoId, VideoLifecycle.VisibleNames], Map, ct);
@@ -208,7 +208,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             Enum.Parse<EdgeState>(row.GetString(10))
         )
         {
-            Fields = OwnerFields.Read(row, 11),
+            Fields = OwnerFields.Read(row, 11) with { AllowsDownload = row.GetBoolean(28) },
             Served = row.IsDBNull(17) ? null : ServedVersion.Read(row.GetFieldValue<DateTimeOffset>(17), row.GetString(18)),
             Files = VideoFile.Read(row.GetNullable<string>(19)),
             IsPlayable = row.GetBoolean(20),

@@ -29,6 +29,8 @@ public sealed record VideoEventData(Guid Id, string? Filename, long? Size, strin
 /// <param name="UploadedBytes">The bytes that had arrived.</param>
 public sealed record UploadEventData(Guid Id, string? Filename, long TotalSize, long UploadedBytes);
 
+public sealed record ImportEventData(Guid Id, string Host, string? Filename, string Reason);
+
 /// <param name="Status">READY, COMPLETE or FAILED.</param>
 /// <param name="Reason">The reason for a failure, or the one that was given with another status.</param>
 /// <param name="VideoId">The video that the recording becomes.</param>
@@ -58,6 +60,7 @@ public sealed record SystemAlertData(string Severity, string Code, string Messag
 [JsonSerializable(typeof(JobEventData))]
 [JsonSerializable(typeof(VideoEventData))]
 [JsonSerializable(typeof(UploadEventData))]
+[JsonSerializable(typeof(ImportEventData))]
 [JsonSerializable(typeof(StreamEventData))]
 [JsonSerializable(typeof(WebhookDisabledData))]
 [JsonSerializable(typeof(PlaylistEventData))]

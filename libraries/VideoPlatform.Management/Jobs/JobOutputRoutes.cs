@@ -2,12 +2,10 @@ using Lifecycle.Contracts.Jobs;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Playback;
-using Microsoft.Net.Http.Headers;
+using VideoPlatform.Management.Downloads;
 using VideoPlatform.Management.Limiting;
 
 namespace VideoPlatform.Management.Jobs;
-
-public sealed class DownloadConcurrencyLimit() : ConcurrencyLimit(256);
 
 /// <summary>
 /// Serves a job's output with Range, If-Range, ETag and HEAD. For HLS this is the playlist; the media file is served below it. A playback
@@ -27,13 +25,7 @@ internal static class JobOutputRoutes
                 .WithMetadata(new RouteAccess("an account, or a playback token that allows downloads"))
                 .Describe(id, summary)
                 .Query("token", "A playback token of the video that allows downloads. Replaces the credential.")
-                .Reads(Parameters.Range, Parameters.IfRange, Parameters.IfNoneMatch)
-                .Returns(200, "The whole file.", new("video/mp4"))
-                .WithHeaders(Headers.ETag)
-                .Returns(206, "The requested range.", new("video/mp4"))
-                .WithHeaders(Headers.ETag, Headers.ContentRange)
-                .Returns(304, "The client's copy is current.")
-                .WithHeaders(Headers.ETag)
+                .ReturnsFile("video/mp4")
                 .Fails(Problems.NoOutput, Problems.RangeNotSatisfiable);
     }
 
@@ -46,7 +38,6 @@ internal static class JobOutputRoutes
         VideoStore videos,
         PlaybackAccess access,
         ObjectStore objects,
-        DownloadConcurrencyLimit gate,
         CancellationToken ct
     )
     {
@@ -76,23 +67,11 @@ internal static class JobOutputRoutes
             return Problems.UnknownRoute.ToResult();
         }
 
-        if (gate.TryEnter(ClientKey.Of(context)) is not { } place)
+        var saveAs = name is null ? $"{job.Id}{Path.GetExtension(file.Name)}" : null;
+        return new FileDownload(new ObjectReadStream(objects, file.Key, file.Bytes), file.ContentType, saveAs, file.Sha256, job.FinishedAt)
         {
-            return Problems.Unavailable.ToResult("This server has reached its limit of concurrent downloads. Try again later.");
-        }
-
-        context.Response.RegisterForDispose(place);
-        context.Response.Headers.CacheControl = "private, max-age=31536000, immutable"; // a job's output never changes
-        return new Download(
-            TypedResults.Stream(
-                new ObjectReadStream(objects, file.Key, file.Bytes),
-                file.ContentType,
-                name is null ? $"{job.Id}{Path.GetExtension(file.Name)}" : null,
-                job.FinishedAt,
-                new EntityTagHeaderValue($"\"{file.Sha256}\""),
-                enableRangeProcessing: true
-            )
-        );
+            CacheControl = "private, max-age=31536000, immutable", // a job's output never changes
+        };
     }
 
     private static async Task<bool> IsAllowedAsync(
@@ -108,19 +87,4 @@ internal static class JobOutputRoutes
         && await access.FindAsync(media, token, request, ct) is { MayDownload: true } grant
         && JobBody.OutputOf(job) is { } output
         && grant.Allows(output.Width, output.Height);
-
-    /// <summary>Wraps the framework's download to answer an unsatisfiable range with the platform's problem body.</summary>
-    private sealed class Download(IResult inner) : IResult
-    {
-        public async Task ExecuteAsync(HttpContext httpContext)
-        {
-            await inner.ExecuteAsync(httpContext);
-            if (httpContext.Response is { HasStarted: false, StatusCode: Status416RangeNotSatisfiable } response)
-            {
-                (response.ContentType, response.ContentLength) = (null, null);
-                response.Headers.Remove(HeaderNames.ContentDisposition);
-                await Problems.RangeNotSatisfiable.ToResult().ExecuteAsync(httpContext);
-            }
-        }
-    }
 }

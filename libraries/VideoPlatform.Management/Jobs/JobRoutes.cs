@@ -2,6 +2,7 @@ using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Workers;
+using VideoPlatform.Management.Downloads;
 using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Jobs;

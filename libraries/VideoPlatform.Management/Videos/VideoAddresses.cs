@@ -6,7 +6,9 @@ namespace VideoPlatform.Management.Videos;
 /// <param name="Hls">The multivariant playlist.</param>
 /// <param name="Watch">The video's page.</param>
 /// <param name="Embed">The player alone, for an iframe.</param>
-public sealed record PlaybackAddresses(string Hls, string Watch, string Embed);
+/// <param name="Dash">The DASH manifest, once the video is ready.</param>
+/// <param name="Mp4">The download, once the video is ready and if its owner allows it.</param>
+public sealed record PlaybackAddresses(string Hls, string Watch, string Embed, string? Dash = null, string? Mp4 = null);
 
 /// <param name="Size">Bytes.</param>
 /// <param name="Height">The picture's height in pixels; 0 if there is only sound.</param>
@@ -27,7 +29,13 @@ public sealed record VideoAddresses(PlaybackAddresses Playback, string? Poster, 
         var origin = OriginOf(request);
         var media = $"{origin}/stream/{video.Id}";
         return new(
-            new($"{media}/manifest{query}", $"{origin}/watch/{video.Id}{query}", $"{origin}/embed/{video.Id}{query}"),
+            new(
+                $"{media}/manifest{query}",
+                $"{origin}/watch/{video.Id}{query}",
+                $"{origin}/embed/{video.Id}{query}",
+                video.Served is null ? null : $"{media}/manifest.mpd{query}",
+                video is { Served: not null, Fields.AllowsDownload: true } ? $"{origin}/api/v1/videos/{video.Id}/download{query}" : null
+            ),
             video is { Served.Poster: true } or { Served: not null, Poster: not null } ? $"{media}/poster{query}" : null,
             video.Served is { Storyboard: true } ? $"{media}/storyboard.vtt{query}" : null
         );

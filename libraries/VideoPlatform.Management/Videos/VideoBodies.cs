@@ -45,6 +45,9 @@ public sealed record VideoBody(
     /// <summary>public (listed for everyone), unlisted (for everyone who has the address), internal (for accounts) or private.</summary>
     public required string Visibility { get; init; }
 
+    /// <summary>Whether those who can watch the video can download it as an MP4.</summary>
+    public bool AllowDownload { get; init; }
+
     public DateTimeOffset? ReadyAt { get; init; }
 
     /// <summary>The version that new viewers get, if it is not the first.</summary>
@@ -131,6 +134,7 @@ public sealed record VideoBody(
             Language = video.Fields.Language,
             Metadata = JsonNode.Parse(video.Fields.Metadata)!.AsObject(),
             Visibility = video.Fields.Visibility,
+            AllowDownload = video.Fields.AllowsDownload,
             ReadyAt = video.Served?.ReadyAt,
             Version = video is { Served: not null, Version: > 1 } ? video.Version : null,
             CustomPoster = video.Poster is null ? null : true,

@@ -13,6 +13,7 @@ namespace VideoPlatform.Management.Videos;
 /// <param name="Language">A BCP 47 tag, such as pt-BR.</param>
 /// <param name="Metadata">A JSON object of at most 16 KiB. It is merged with the existing one.</param>
 /// <param name="Visibility">public, unlisted, internal or private.</param>
+/// <param name="AllowDownload">Whether those who can watch the video can download it as an MP4.</param>
 [StrictBody]
 public sealed record VideoChangeRequest(
     string? Title,
@@ -20,7 +21,8 @@ public sealed record VideoChangeRequest(
     IReadOnlyList<string>? Tags,
     [property: Field(FieldSyntax.Trimmed)] string? Language,
     JsonObject? Metadata,
-    [property: Field(FieldSyntax.Keyword)] string? Visibility
+    [property: Field(FieldSyntax.Keyword)] string? Visibility,
+    bool? AllowDownload = null
 );
 
 /// <summary>Applies a JSON Merge Patch (RFC 7396) to a video.</summary>
@@ -122,8 +124,16 @@ public static partial class VideoPatch
             case "visibility":
                 rule = VisibilityRule;
                 return text is not null && Visibilities.Contains(text) ? fields with { Visibility = text } : null;
+            case "allow_download":
+                rule = "allow_download must be true or false.";
+                return isNull || value.ValueKind is JsonValueKind.True or JsonValueKind.False
+                    ? fields with
+                    {
+                        AllowsDownload = !isNull && value.GetBoolean(),
+                    }
+                    : null;
             default:
-                rule = "Only title, description, tags, language, metadata and visibility can be changed.";
+                rule = "Only title, description, tags, language, metadata, visibility and allow_download can be changed.";
                 return null;
         }
     }

@@ -66,6 +66,11 @@ public static class WebhookEventDocs
             "A resumable upload was not finished in time and was removed",
             $$"""{"id":"{{Example.Upload}}","filename":"video.mp4","total_size":1234567,"uploaded_bytes":1000000}"""
         ),
+        Of<ImportEventData>(
+            WebhookEvents.ImportFailed,
+            "An import ended without a video",
+            $$"""{"id":"{{Example.Upload}}","host":"example.com","filename":"a.mp4","reason":"The server returned status 404."}"""
+        ),
         Of<StreamEventData>(WebhookEvents.StreamReady, "A live stream can be played", $$"""{{{Stream}},"status":"READY"}"""),
         Of<StreamEventData>(
             WebhookEvents.StreamCompleted,

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
+using System.Net.Http.Json;
 using System.Text.RegularExpressions;
 using AppHost.Tests.Deployments;
 
@@ -33,6 +34,12 @@ public sealed partial class LectureHallTests(ITestOutputHelper output)
         output.WriteLine($"{Viewers} viewers with {requests.Count} requests each: {watch.Elapsed.TotalSeconds:0.0} s");
         Assert.Empty(failures);
         Assert.InRange(watch.Elapsed, TimeSpan.Zero, Timely.Within(10));
+        await Poll.UntilAsync(
+            () => teacher.Http.GetStringAsync($"/api/v1/videos/{video}/analytics", Ct),
+            figures => figures.Contains($"\"total\":{{\"views\":{Viewers},", StringComparison.Ordinal),
+            Smoke.Within,
+            "every view"
+        );
 
         async Task OpenAsync(string? session)
         {
@@ -47,6 +54,9 @@ public sealed partial class LectureHallTests(ITestOutputHelper output)
                     failures.Add($"{(int)response.StatusCode} {address.AbsolutePath}");
                 }
             }
+
+            using var beacon = await browser.PostAsJsonAsync($"/stream/{video}/beacon", new { startupMs = 500 }, Ct);
+            Assert.Equal(HttpStatusCode.NoContent, beacon.StatusCode);
         }
     }
 

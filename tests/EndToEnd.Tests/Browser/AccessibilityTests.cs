@@ -25,6 +25,7 @@ public sealed class AccessibilityTests(Platform platform)
         await using var admin = await Visitor.OpenAsync(platform);
         await admin.SignInAsAdminAsync();
         List<string> findings = [];
+        using var beacon = await platform.Http.PostAsJsonAsync($"/stream/{video}/beacon", new { startupMs = 300, parts = (int[])[0] }, Ct);
         await CheckAsync(stranger.Page, "/", "/sign-in", "/sign-up", $"/watch/{video}", $"/embed/{video}", $"/watch/{Guid.NewGuid()}");
         await CheckAsync(stranger.Page, "/web/forgot", "/web/join", "/web/reset#used");
         await CheckAsync(admin.Page, "/users", "/users?tab=invitations", "/system");
@@ -34,6 +35,7 @@ public sealed class AccessibilityTests(Platform platform)
             "/library?view=table",
             "/library?status=deleted",
             "/upload",
+            "/imports",
             "/jobs",
             "/jobs?status=dead",
             "/live",
@@ -41,6 +43,7 @@ public sealed class AccessibilityTests(Platform platform)
             $"/videos/{video}",
             $"/videos/{video}?tab=jobs",
             $"/videos/{video}?tab=renditions",
+            $"/videos/{video}?tab=analytics",
             $"/videos/{video}?tab=events",
             $"/videos/{video}?tab=share",
             $"/videos/{video}?tab=json"

@@ -1,0 +1,20 @@
+namespace VideoPlatform.Web.Api;
+
+public sealed record ImportInfo(
+    Guid Id,
+    string Status,
+    string Host,
+    string? Filename,
+    long? TotalSize,
+    long ReceivedBytes,
+    string? Reason,
+    Guid? VideoId,
+    DateTimeOffset CreatedAt
+)
+{
+    public string Name => Filename ?? Host;
+
+    public bool IsOpen => Status is "queued" or "fetching";
+}
+
+public sealed record ImportList(IReadOnlyList<ImportInfo> Imports, string? Next);

@@ -1,0 +1,137 @@
+using System.Security.Cryptography;
+using System.Text;
+using Lifecycle.Contracts.Media;
+using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Objects;
+using Lifecycle.Store.Playback;
+using VideoPlatform.Management.Limiting;
+using VideoPlatform.Management.Videos;
+
+namespace VideoPlatform.Management.Downloads;
+
+/// <summary>Gives the owner the uploaded file, and viewers an MP4 of the served version.</summary>
+internal static class DownloadRoutes
+{
+    /// <summary>Only the uploader vouches for a source's bytes, so no browser may interpret them.</summary>
+    private const string AnyContent = "application/octet-stream";
+
+    public static IServiceCollection AddDownloads(this IServiceCollection services) => services.AddSingleton<RemuxCache>();
+
+    public static void MapDownloads(this IEndpointRouteBuilder routes)
+    {
+        var video = routes
+            .Tagged("Downloads", "A video as a file. docs/import-export.md describes them.")
+            .MapGroup("/api/v1/videos/{videoId}")
+            .IsDataPlane();
+        video
+            .MapMethods("/source", [HttpMethods.Get, HttpMethods.Head], SourceAsync)
+            .RequireAuthorization()
+            .Describe("getSource", "Download the original file, unchanged and untrimmed")
+            .ReturnsFile(AnyContent)
+            .Fails(Problems.RangeNotSatisfiable);
+        video
+            .MapMethods("/download", [HttpMethods.Get, HttpMethods.Head], Mp4Async)
+            .AllowAnonymous()
+            .WithMetadata(new RouteAccess("the owner; those who can watch the video, if it or their token allows downloads"))
+            .Describe("downloadVideo", "Download an MP4 with the best rendition and all audio tracks")
+            .Query("token", "A playback token, for a private video.")
+            .Query<int>("max_height", "The largest rendition, by its shorter side. 0 gives the audio alone.")
+            .ReturnsFile("video/mp4")
+            .Fails(Problems.InvalidField, Problems.Forbidden, Problems.NotReady, Problems.UnknownTrack, Problems.RangeNotSatisfiable);
+    }
+
+    private static async Task<IResult> SourceAsync(
+        string videoId,
+        Caller caller,
+        VideoStore videos,
+        ObjectStore objects,
+        CancellationToken ct
+    )
+    {
+        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
+        {
+            return Problems.UnknownVideo.ToResult();
+        }
+
+        if (await objects.SizeAsync(video.SourceKey, ct) is not { } bytes)
+        {
+            return Problems.UnknownVideo.ToResult("The video's original file is missing from the object store.");
+        }
+
+        var tag = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(video.SourceKey)).AsSpan(0, 16)); // a key is written once
+        return new FileDownload(
+            new ObjectReadStream(objects, video.SourceKey, bytes),
+            AnyContent,
+            DownloadNames.Of(video.FileName ?? video.Title),
+            tag
+        );
+    }
+
+    private static async Task<IResult> Mp4Async(
+        string videoId,
+        string? token,
+        [Microsoft.AspNetCore.Mvc.FromQuery(Name = "max_height")] int? maxHeight,
+        HttpContext context,
+        Caller? caller,
+        VideoStore videos,
+        PlaybackAccess access,
+        RemuxCache files,
+        ObjectStore objects,
+        CancellationToken ct
+    )
+    {
+        if (Caller.IsRefused(context.Request, caller))
+        {
+            return Problems.Unauthorized.ToResult();
+        }
+
+        if (!Guid.TryParseExact(videoId, "D", out var id) || await videos.FindAsync(id, ct) is not { } video)
+        {
+            return Problems.UnknownVideo.ToResult();
+        }
+
+        PlaybackGrant? grant = null;
+        if (caller?.MayUse(video.OwnerId) != true)
+        {
+            var media = await videos.MediaOfAsync(id, video.OwnerId, ct) with
+            {
+                IsInternal = video.Fields.Visibility == OwnerFields.Internal,
+            };
+            grant = await access.FindAsync(media, token, context.Request, ct);
+            if (grant is null && OwnerFields.NeedsToken(video.Fields.Visibility) && !(media.IsInternal && caller is not null))
+            {
+                return Problems.UnknownVideo.ToResult();
+            }
+
+            if (!video.Fields.AllowsDownload && grant is not { MayDownload: true })
+            {
+                return Problems.Forbidden.ToResult("The video's owner does not allow downloads.");
+            }
+        }
+
+        if (await videos.PublishedAsync(id, ct) is not { State: VideoState.Ready, Catalogue: { } json })
+        {
+            return Problems.NotReady.ToResult($"The video is {VideoLifecycle.StatusOf(video.State)}.");
+        }
+
+        var catalogue = JsonSerializer.Deserialize(json, MediaJson.Default.Catalogue)!;
+        var best = catalogue.Video.FirstOrDefault(each =>
+            grant?.Allows(each.Width, each.Height) != false && Math.Min(each.Width, each.Height) <= (maxHeight ?? int.MaxValue)
+        );
+        Track[] tracks = best is null ? [.. catalogue.Audio] : [best, .. catalogue.Audio];
+        if (tracks.Length == 0)
+        {
+            return Problems.UnknownTrack.ToResult("max_height excludes every rendition, and the video has no audio.");
+        }
+
+        return await files.UseAsync(tracks, context.Response, ct) is { } file
+            ? new FileDownload(
+                new ObjectReadStream(objects, file.Header, file.Chunks),
+                best is null ? "audio/mp4" : "video/mp4",
+                DownloadNames.Of(video.Title, ".mp4"),
+                file.Tag
+            )
+            : FileDownload.Busy;
+    }
+}
