@@ -18,6 +18,7 @@ internal static class ActionRoutes
         var own = web.MapGroup("").RequireAuthorization();
         MapVideos(own);
         own.MapVideoBatch();
+        own.MapEditActions();
         own.MapJobActions();
         own.MapFileActions();
         own.MapModerationActions();

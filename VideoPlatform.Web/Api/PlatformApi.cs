@@ -104,7 +104,7 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         using HttpRequestMessage request = new(method, $"http://{ServiceOf(path)}{path}");
         if (body is not null)
         {
-            request.Content = JsonContent.Create(body, body.GetType(), options: OptionsFor(path));
+            request.Content = body as HttpContent ?? JsonContent.Create(body, body.GetType(), options: OptionsFor(path));
         }
 
         if (accessor.HttpContext is { } context)

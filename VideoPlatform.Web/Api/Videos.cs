@@ -25,6 +25,8 @@ public sealed record Video
     public DateTimeOffset CreatedAt { get; init; }
     public DateTimeOffset? UpdatedAt { get; init; }
     public DateTimeOffset? ReadyAt { get; init; }
+    public int? Version { get; init; }
+    public bool CustomPoster { get; init; }
     public IReadOnlyList<Rendition> Renditions { get; init; } = [];
     public IReadOnlyList<VideoWarning> Warnings { get; init; } = [];
     public Playback? Playback { get; init; }

@@ -164,6 +164,7 @@ addEventListener('refreshed', () => {
   countChosen();
 });
 if (document.querySelector('[data-chart]')) import('./chart.js');
+if (document.querySelector('a[href$="?tab=edit"]')) import('./editing.ts');
 if (document.querySelector('[data-link]')) import('./link.ts');
 if (document.querySelector('[data-shared]')) import('./shared.ts');
 preparePlaylists();

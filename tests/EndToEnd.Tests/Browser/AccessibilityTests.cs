@@ -42,6 +42,7 @@ public sealed class AccessibilityTests(Platform platform)
             "/account",
             $"/videos/{video}",
             $"/videos/{video}?tab=jobs",
+            $"/videos/{video}?tab=edit",
             $"/videos/{video}?tab=renditions",
             $"/videos/{video}?tab=analytics",
             $"/videos/{video}?tab=events",

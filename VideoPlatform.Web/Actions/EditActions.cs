@@ -1,0 +1,93 @@
+using System.Net;
+using Microsoft.AspNetCore.Mvc;
+using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Components;
+using static VideoPlatform.Web.Components.Marked;
+
+namespace VideoPlatform.Web.Actions;
+
+/// <summary>What a video's Edit tab does.</summary>
+internal static class EditActions
+{
+    /// <summary>The API's limit, which the tab's script checks first.</summary>
+    private const long MaxImageBytes = 10 << 20;
+
+    public static void MapEditActions(this RouteGroupBuilder own)
+    {
+        var video = own.MapGroup("/videos/{id:guid}");
+        MapPoster(video);
+        video.MapPost("/trim", (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
+            StartAsync(
+                context,
+                api,
+                HttpMethod.Put,
+                $"{id}/trim",
+                new { start = TimeOf(context, form["start"]) ?? 0, end = TimeOf(context, form["end"]) }
+            )
+        );
+        video.MapPost("/untrim", (HttpContext context, PlatformApi api, Guid id) =>
+            StartAsync(context, api, HttpMethod.Delete, $"{id}/trim", new { })
+        );
+        video.MapPost("/versions/{version:int}/restore", (HttpContext context, PlatformApi api, Guid id, int version) =>
+            StartAsync(context, api, HttpMethod.Post, $"{id}/versions/{version}/restore", new { })
+        );
+        video.MapPost("/versions/{version:int}/delete", async (HttpContext context, PlatformApi api, Guid id, int version) =>
+        {
+            using var removed = await api.SendAsync(HttpMethod.Delete, $"/api/v1/videos/{id}/versions/{version}", null);
+            return context.Done("The version was removed.");
+        });
+        video.MapPost("/replace", async (PlatformApi api, Guid id, [FromForm] long size) =>
+            Results.Json(
+                await api.SendAsync<IssuedUploadToken>(HttpMethod.Post, "/api/v1/upload-tokens", new { max_bytes = size, replaces = id })
+            )
+        );
+    }
+
+    private static void MapPoster(RouteGroupBuilder video)
+    {
+        // The last segment only makes the browser load a changed poster.
+        video.MapGet("/poster/{changed:long}", async (HttpContext context, PlatformApi api, Guid id) =>
+        {
+            using var poster = await api.SendAsync(HttpMethod.Get, $"/api/v1/videos/{id}/poster", null);
+            return Results.Bytes(await poster.Content.ReadAsByteArrayAsync(context.RequestAborted), "image/jpeg");
+        });
+        video
+            .MapPost("/poster", async (HttpContext context, PlatformApi api, Guid id) =>
+            {
+                using StreamContent image = new(context.Request.Body) { Headers = { ContentLength = context.Request.ContentLength } };
+                using var stored = await api.SendAsync(HttpMethod.Put, $"/api/v1/videos/{id}/poster", image);
+                return context.Done("The poster was changed.");
+            })
+            .WithMetadata(new RequestSizeLimitAttribute(MaxImageBytes));
+        video.MapPost("/poster/frame", async (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
+        {
+            using var chosen = await api.SendAsync(
+                HttpMethod.Post,
+                $"/api/v1/videos/{id}/poster",
+                new { time = TimeOf(context, form["time"]) }
+            );
+            return context.Done("The poster was changed.");
+        });
+        video.MapPost("/poster/delete", async (HttpContext context, PlatformApi api, Guid id) =>
+        {
+            using var removed = await api.SendAsync(HttpMethod.Delete, $"/api/v1/videos/{id}/poster", null);
+            return context.Done("The poster was changed.");
+        });
+    }
+
+    private static async Task<IResult> StartAsync(HttpContext context, PlatformApi api, HttpMethod method, string path, object body)
+    {
+        var list = await api.SendAsync<VersionList>(method, $"/api/v1/videos/{path}", body);
+        return context.Done(
+            list.Versions is [{ Status: "processing" }, ..]
+                ? Text("The new version is being made.")
+                : Text("The video is already like this.")
+        );
+    }
+
+    private static double? TimeOf(HttpContext context, string? text) =>
+        string.IsNullOrWhiteSpace(text)
+            ? null
+            : Timecode.Read(text)
+                ?? throw new ApiException(HttpStatusCode.BadRequest, context.Say("Write a time as 1:05.5, or in seconds."));
+}

@@ -1,0 +1,79 @@
+using Microsoft.Playwright;
+using Testing.Media;
+
+namespace EndToEnd.Tests.Browser;
+
+/// <summary>An owner edits a video in Chromium while a viewer plays it with hls.js.</summary>
+[Trait("Category", "Browser")]
+public sealed class EditingTests(Platform platform)
+{
+    /// <summary>Loops over the beginning with a small buffer, so that the rest is loaded after the switch.</summary>
+    private const string Begin = """
+        manifest => {
+            const Hls = document.querySelector('hls-video').api.constructor;
+            const video = document.body.appendChild(document.createElement('video'));
+            const hls = new Hls({ startLevel: 0, maxBufferLength: 4, maxMaxBufferLength: 4 });
+            window.viewer = { video, hls, errors: [], loaded: [] };
+            hls.on(Hls.Events.MANIFEST_PARSED, () => hls.loadLevel = 0);
+            hls.on(Hls.Events.ERROR, (_, error) => error.details !== 'bufferStalledError' && viewer.errors.push(error.details));
+            hls.on(Hls.Events.FRAG_LOADED, (_, { frag }) => viewer.loaded.push(frag.url.split('/').pop()));
+            video.ontimeupdate = () => video.currentTime > 1.5 && (video.currentTime = 0.5);
+            hls.loadSource(manifest);
+            hls.attachMedia(video);
+            return video.play();
+        }
+        """;
+
+    private const string Continue = "() => { viewer.loaded = []; viewer.video.ontimeupdate = null; viewer.hls.loadLevel = 1; }";
+
+    [Theory]
+    [InlineData(Device.Mouse)]
+    [InlineData(Device.Keyboard)]
+    public async Task A_viewer_plays_to_the_end_while_the_owner_replaces_and_trims_the_video(Device device)
+    {
+        using var account = await Account.NewAsync(platform);
+        var video = await account.Http.UploadAsync(await ClipAsync(20));
+        await platform.EndsAsync(video, "READY");
+        await using var viewer = await Visitor.OpenAsync(platform);
+        viewer.Page.SetDefaultTimeout(Visitor.WithinMilliseconds);
+        await viewer.Page.GotoAsync($"/embed/{video}");
+        await viewer.VideoAsync("true");
+        await viewer.Page.EvaluateAsync(Begin, $"/stream/{video}/manifest");
+
+        await using var owner = await Visitor.OpenAsync(platform, account, device);
+        var page = owner.Page;
+        page.SetDefaultTimeout(Visitor.WithinMilliseconds);
+        await page.GotoAsync($"/videos/{video}?tab=edit");
+        await owner.VideoAsync("video.duration > 19");
+        await page.GetByLabel("New file").SetInputFilesAsync(await ClipAsync(5));
+        await owner.ConfirmAsync();
+        await owner.VideoAsync("Math.round(video.duration) === 5");
+        await viewer.Page.EvaluateAsync(Continue);
+
+        await owner.TypeAsync(page.Locator("[name=start]"), "0:01");
+        await owner.TypeAsync(page.Locator("[name=end]"), "4");
+        await owner.PressAsync("Trim");
+        await owner.VideoAsync("Math.round(video.duration) === 3");
+        var image = await Sources.ClipAsync("edit-poster", "png", Sources.Picture("1", 1, ",noise=alls=50", "1000x1000"), "", "-update 1");
+        await page.GetByLabel("Upload an image").SetInputFilesAsync(image); // above the gateway's default limit of 1 MiB
+        await page.WaitForFunctionAsync("() => document.querySelector('.poster-choice img').naturalHeight === 720");
+        await owner.PressAsync("From the player: moment");
+        await owner.PressAsync("Use this frame");
+        await page.WaitForFunctionAsync("() => document.querySelector('.poster-choice img').naturalHeight === 360");
+
+        await viewer.Page.WaitForFunctionAsync("() => viewer.video.ended || viewer.errors.length > 0");
+        Assert.Empty(await viewer.Page.EvaluateAsync<string[]>("() => viewer.errors"));
+        Assert.Equal(20, await viewer.Page.EvaluateAsync<double>("() => viewer.video.currentTime"), 0.2);
+        Assert.Contains("v1-360p-00003.m4s", await viewer.Page.EvaluateAsync<string[]>("() => viewer.loaded"));
+        Assert.Empty(owner.Errors);
+    }
+
+    private static Task<string> ClipAsync(int seconds) =>
+        Sources.ClipAsync(
+            $"edit-{seconds}",
+            "mp4",
+            Sources.Picture("10", seconds, size: "640x360"),
+            Sources.Sine(seconds),
+            "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -c:a aac"
+        );
+}

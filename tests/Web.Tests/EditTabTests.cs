@@ -1,0 +1,40 @@
+using VideoPlatform.Web.Components;
+
+namespace Web.Tests;
+
+public sealed class EditTabTests(Site site) : IClassFixture<Site>
+{
+    private const string Page = $"/videos/{Fixtures.Id}?tab=edit";
+    private const string Api = $"/api/v1/videos/{Fixtures.Id}";
+    private const string Current = """{"version":2,"status":"current","start":65.25,"source_duration":3700}""";
+
+    [Theory]
+    [InlineData("""{"version":3,"status":"processing","job":{"progress":40}}""", "<progress value=\"0.4\"")]
+    [InlineData("""{"version":3,"status":"failed","job":{"error":{"reason":"Not a <video>."}}}""", "unchanged. Not a &lt;video&gt;.")]
+    [InlineData("""{"version":1,"status":"replaced"}""", "/versions/1/restore")]
+    public async Task Each_state_of_a_version_is_shown(string version, string expected)
+    {
+        site.Answer(Api, 200, Fixtures.Video);
+        site.Answer($"{Api}/versions", 200, $$"""{"versions":[{{version}},{{Current}}]}""");
+        var (_, html, _) = await site.OpenAsync(Page);
+        Assert.Contains(expected, html, StringComparison.Ordinal);
+        Assert.Contains("from 1:05.25", html, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(" 1:05,5 ", 65.5)]
+    [InlineData("90", 90.0)]
+    [InlineData("1:", null)]
+    [InlineData("-1", null)]
+    [InlineData("NaN", null)]
+    [InlineData("0:0:1:12", null)]
+    public void Times_are_read_as_people_write_them(string text, double? seconds) => Assert.Equal(seconds, Timecode.Read(text));
+
+    [Fact]
+    public void Every_time_is_read_as_it_was_written()
+    {
+        var random = RunOrder.NewRandom();
+        var times = Enumerable.Range(0, 1000).Select(_ => random.Next(12 * 3600_000) / 1000.0).Append(0);
+        Assert.All(times, seconds => Assert.Equal(seconds, Timecode.Read(Timecode.Write(seconds))));
+    }
+}
