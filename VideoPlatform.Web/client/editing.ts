@@ -6,7 +6,10 @@ import { toast } from './toast.js';
 const maxImageBytes = 10 * 1024 * 1024;
 
 function timecode(seconds: number): string {
-  return new Date(Math.round(seconds * 1000)).toISOString().slice(11, 23).replace(/^(00:)?0?/, '');
+  return new Date(Math.round(seconds * 1000))
+    .toISOString()
+    .slice(11, 23)
+    .replace(/^(00:)?0?/, '');
 }
 
 async function sendPoster(form: HTMLFormElement, image: File): Promise<void> {

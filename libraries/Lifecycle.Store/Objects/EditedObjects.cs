@@ -32,7 +32,8 @@ internal static class EditedObjects
                 from videos where id = $1 and poster is not null
             union all select key, 0, null, false from poster_uploads where video_id = $1 and until > now()
             union all select source_key, 0, null, false from videos where replaces = $1 and state in ('UPLOADING', 'COMPLETING')
-            union all select key ->> 0, 0, null, false from video_versions p, jsonb_path_query(p.catalogue, 'strict $.**.key') key
+            union all select key #>> array[]::text[], 0, null, false
+                from video_versions p, jsonb_path_query(p.catalogue, 'strict $.**.key') key
                 where p.video_id = $1 and p.played_until is not null
             """,
             [videoId, ObjectKeys.Source(videoId)],
