@@ -6,6 +6,11 @@ namespace Media.Tests.Editing;
 
 public sealed class PosterTests
 {
+    private const string Photo = "color=s=96x64:r=1:d=1,drawbox=0:0:32:32:red:fill";
+
+    /// <summary>Not every ffmpeg has an encoder for it.</summary>
+    private const string PhotoInWebp = "UklGRioAAABXRUJQVlA4TB0AAAAvX8APAA8Q0x/zHwYibZv7N110PhjR/wmA3eb6BwA=";
+
     private static readonly PosterEncoder _encoder = new(Pipeline.Ffmpeg);
 
     /// <param name="x">With <paramref name="y"/>, where the stored image's upper left corner belongs.</param>
@@ -56,12 +61,10 @@ public sealed class PosterTests
 
     private static async Task<byte[]> PhotoAsync(string format, byte orientation)
     {
-        var path = await Clips.MakeAsync(
-            format,
-            "-f image2 -update 1" + (format == "webp" ? " -c:v libwebp" : ""),
-            "color=s=96x64:r=1:d=1,drawbox=0:0:32:32:red:fill"
-        );
-        var image = await File.ReadAllBytesAsync(path, Ct);
+        var image =
+            format == "webp"
+                ? Convert.FromBase64String(PhotoInWebp)
+                : await File.ReadAllBytesAsync(await Clips.MakeAsync(format, "-update 1", Photo), Ct);
         var header =
             format == "png"
                 ? $"49492A00080000000100120103000100000{orientation:D3}00"
