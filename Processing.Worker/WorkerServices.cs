@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Store.Workers;
+using Processing.Worker.Captions;
 using Processing.Worker.Distribution;
 using Processing.Worker.Edge;
 using Processing.Worker.Pool;
@@ -22,6 +23,7 @@ internal static class WorkerServices
         }
 
         return services
+            .AddCaptionTasks()
             .AddSingleton<SourceDigest>()
             .AddKeyedSingleton<ITaskHandler, FinalizeTask>((JobKind.Ingest, TaskKind.Finalize))
             .AddKeyedSingleton<ITaskHandler, MuxTask>((JobKind.Transcode, TaskKind.Finalize))

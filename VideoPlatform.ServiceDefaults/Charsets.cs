@@ -3,11 +3,15 @@ using Microsoft.Net.Http.Headers;
 
 namespace VideoPlatform.ServiceDefaults;
 
+/// <summary>Marks a route that decodes its body itself.</summary>
+[AttributeUsage(AttributeTargets.Method)]
+public sealed class ReadsAnyCharsetAttribute : Attribute;
+
 /// <summary>Refuses unknown charsets with 415. The framework's JSON reader would throw an exception that looks like a defect.</summary>
 internal static class Charsets
 {
     public static Task RefuseUnknownAsync(HttpContext context, RequestDelegate next) =>
-        IsKnown(context.Request.ContentType)
+        IsKnown(context.Request.ContentType) || context.GetEndpoint()?.Metadata.GetMetadata<ReadsAnyCharsetAttribute>() is not null
             ? next(context)
             : Problems.UnsupportedMediaType.ToResult("The charset in the Content-Type is not supported. Send UTF-8.").ExecuteAsync(context);
 

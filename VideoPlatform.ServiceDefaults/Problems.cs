@@ -37,6 +37,11 @@ public static class Problems
     public static readonly Problem NotMedia = new("not-media", 415, "The file is not a supported video; see the detail.");
     public static readonly Problem NotImage = new("not-image", 415, "The file is not a usable JPEG, PNG or WebP image.");
     public static readonly Problem EmptyFile = new("empty-file", 400, "The file is empty.");
+    public static readonly Problem UnreadableCaptions = new(
+        "unreadable-captions",
+        400,
+        "The caption file cannot be read; the detail names the line."
+    );
     public static readonly Problem MalformedBody = new("malformed-body", 400, "The request body could not be read.");
     public static readonly Problem MalformedHeader = new("malformed-header", 400, "A request header could not be read.");
     public static readonly Problem DigestMismatch = new(
@@ -86,6 +91,7 @@ public static class Problems
     public static readonly Problem UnknownSegment = new("unknown-segment", 404, "There is no such segment.");
     public static readonly Problem UnknownVersion = new("unknown-version", 404, "There is no such version, or it is no longer kept.");
     public static readonly Problem UnknownTrack = new("unknown-track", 404, "There is no such rendition.");
+    public static readonly Problem UnknownCaptions = new("unknown-captions", 404, "The video has no captions in this language.");
     public static readonly Problem UnknownRoute = new("unknown-route", 404, "There is no such resource.");
     public static readonly Problem UnknownLogin = new("unknown-login", 404, "There is no such login, or it has ended.");
     public static readonly Problem UnknownApiKey = new("unknown-api-key", 404, "There is no such API key.");
@@ -108,6 +114,7 @@ public static class Problems
         "The method is not allowed here; see the Allow header."
     );
     public static readonly Problem NotReady = new("not-ready", 409, "The video exists but is not ready for streaming.");
+    public static readonly Problem CaptionConflict = new("caption-conflict", 409, "These captions cannot be added; see the detail.");
     public static readonly Problem PrivateVideo = new(
         "private-video",
         409,

@@ -356,6 +356,7 @@ services:
       Streams__PlaySecret: "${STREAM_PLAY_SECRET}"
       Gateway__Networks: "${GATEWAY_NETWORKS}"
       Worker__WorkersPerMachine: "${WORKERS_PER_MACHINE:-1}"
+      Transcription__ApiKey: "${TRANSCRIPTION_API_KEY}"
 
   streaming-api:
     <<: *service

@@ -16,6 +16,7 @@ public sealed record TaskOutput<T>(long LeaseToken, T Result);
 [JsonSerializable(typeof(TaskOutput<ChunkResult>))]
 [JsonSerializable(typeof(TaskOutput<AudioResult>))]
 [JsonSerializable(typeof(SourceInfo))]
+[JsonSerializable(typeof(EmbeddedSubtitles))]
 internal sealed partial class TaskJson : JsonSerializerContext;
 
 /// <summary>The tracks that a job's chunk and audio tasks encoded, or that its plan copied.</summary>

@@ -60,6 +60,17 @@ public static class DashWriter
                 ];
             }
         }
+
+        foreach (var (track, segment, _) in presentation.Subtitles)
+        {
+            var file = Element(
+                "Representation",
+                Is("id", track.PlaylistName),
+                Is("bandwidth", 256),
+                Element("BaseURL", $"segment/{segment}{query}")
+            );
+            yield return [Is("contentType", "text"), Is("mimeType", "text/vtt"), Choice(track.Language, track.Label, "subtitle"), file];
+        }
     }
 
     private static XAttribute[] Media(string kind) =>

@@ -45,6 +45,9 @@ public static class HlsWriter
             AppendAudio(text, track.Audio!, $"manifest/{presentation.Prefix}{track.Name}{query}");
         }
 
+        AppendSubtitles(text, presentation);
+        var hasSubtitles = presentation.Subtitles.Count > 0;
+        group += hasSubtitles ? ",SUBTITLES=\"subtitles\"" : "";
         if (video.Count == 0)
         {
             return audio is [var only, ..] ? $"{text}{Variant(only, [])}{group}\nmanifest/{presentation.Prefix}{only.Name}{query}\n" : null;
@@ -54,7 +57,8 @@ public static class HlsWriter
         foreach (var track in video.OrderBy(track => track != first))
         {
             text.Append(Variant(track, audio)).Append(track.Video?.FrameRate is { } rate ? $",FRAME-RATE={rate:0.000}" : "").Append(group);
-            text.Append(presentation.Kind == PresentationKind.Live ? ",CLOSED-CAPTIONS=NONE" : "");
+            // Players would offer the captions within the frames beside the track that was made of them.
+            text.Append(presentation.Kind == PresentationKind.Live || hasSubtitles ? ",CLOSED-CAPTIONS=NONE" : "");
             text.Append($"\nmanifest/{presentation.Prefix}{track.Name}{query}\n");
         }
 
@@ -76,6 +80,13 @@ public static class HlsWriter
     /// <returns><see langword="null"/> if there is no such track.</returns>
     public static string? Media(Presentation presentation, string name)
     {
+        if (presentation.Subtitles.FirstOrDefault(each => each.Track.PlaylistName == name) is { } subtitles)
+        {
+            // Subtitles on demand can have their own target duration (RFC 8216, 6.2.4).
+            return $"{Header}#EXT-X-TARGETDURATION:{Math.Ceiling(subtitles.Seconds)}\n#EXT-X-MEDIA-SEQUENCE:0\n#EXT-X-PLAYLIST-TYPE:VOD\n"
+                + $"#EXTINF:{subtitles.Seconds:0.000000},\n../segment/{subtitles.Segment}{presentation.Query}\n#EXT-X-ENDLIST\n";
+        }
+
         var iFrames = WithIFrames(presentation).FirstOrDefault(video => name == video.Name + TrackName.IFramesSuffix);
         if ((iFrames ?? presentation.Find(name)) is not { } track)
         {
@@ -133,6 +144,22 @@ public static class HlsWriter
         text.Append($"#EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID=\"audio\",NAME=\"{Quotable(audio.Label)}\"");
         text.Append(audio.Language == "und" ? "" : $",LANGUAGE=\"{Quotable(audio.Language)}\"");
         text.Append($",DEFAULT={(audio.IsDefault ? "YES" : "NO")},AUTOSELECT=YES,CHANNELS=\"{audio.Channels}\",URI=\"{address}\"\n");
+    }
+
+    private static void AppendSubtitles(StringBuilder text, Presentation presentation)
+    {
+        HashSet<string> names = [];
+        foreach (var (track, _, _) in presentation.Subtitles)
+        {
+            var name = Quotable(track.Label).Replace("{$", "{ $"); // would refer to a variable
+            while (!names.Add(name))
+            {
+                name = $"{name} ({track.Language})";
+            }
+
+            text.Append($"#EXT-X-MEDIA:TYPE=SUBTITLES,GROUP-ID=\"subtitles\",NAME=\"{name}\",LANGUAGE=\"{track.Language}\"");
+            text.Append($",DEFAULT=NO,AUTOSELECT=YES,URI=\"manifest/{presentation.Prefix}{track.PlaylistName}{presentation.Query}\"\n");
+        }
     }
 
     /// <summary>Replaces quotes and line breaks, which quoted strings cannot contain.</summary>

@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Captions;
+
 namespace Streaming.Api.Playlists;
 
 public enum PresentationKind
@@ -22,6 +24,8 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
 
     /// <summary>Precedes the names of media playlists, so that a player stays with its version. Empty for the first version.</summary>
     public string Prefix { get; init; } = "";
+
+    public IReadOnlyList<PresentedSubtitles> Subtitles { get; init; } = [];
 
     /// <summary>Returns what a viewer's token allows, with the token in every address.</summary>
     public Presentation For(PlaybackGrant grant) =>
@@ -82,6 +86,10 @@ public sealed record PresentedTrack(string Name, string Codecs, long Peak, long 
     /// <summary>Whether it only continues for players that have chosen it earlier.</summary>
     public bool IsRetired { get; init; }
 }
+
+/// <param name="Segment">The id of its only segment, a WebVTT file.</param>
+/// <param name="Seconds">The duration of the video.</param>
+public sealed record PresentedSubtitles(CaptionTrack Track, string Segment, double Seconds);
 
 public sealed record PresentedVideo(int Width, int Height, double? FrameRate);
 

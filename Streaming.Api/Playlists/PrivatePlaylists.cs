@@ -6,9 +6,9 @@ namespace Streaming.Api.Playlists;
 /// The playlists of a private video. They differ between viewers, because every address in them contains the viewer's token, and tokens can
 /// limit the renditions. So they are rendered for each request.
 /// </summary>
-internal sealed class PrivatePlaylists(Catalogue catalogue)
+internal sealed class PrivatePlaylists(Catalogue catalogue, IReadOnlyList<PresentedSubtitles> subtitles)
 {
-    private readonly Presentation _all = Presentation.Of(catalogue);
+    private readonly Presentation _all = Presentation.Of(catalogue) with { Subtitles = subtitles };
 
     /// <returns>Null if the token allows no track.</returns>
     public ServedText? Multivariant(PlaybackGrant grant) =>

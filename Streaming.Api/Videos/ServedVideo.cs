@@ -38,13 +38,18 @@ public sealed class ServedVideo
         IReadOnlyList<EdgePlace> places = edge is null ? [] : EdgeLayout.Of(catalogue);
         var firsts = places.DistinctBy(place => place.Object.Key).ToDictionary(place => place.Object.Key, place => place.First);
         Conformance = new(video.Conformance ?? "{}", "application/json");
+        Subtitles =
+        [
+            .. video.Captions.Select(track => new PresentedSubtitles(track, track.SegmentOf(catalogue.Version), catalogue.DurationSeconds)),
+        ];
+        var presentation = Presentation.Of(catalogue) with { Subtitles = Subtitles };
         if (media is null)
         {
-            var presentation = Presentation.Of(catalogue);
             _multivariant = HlsWriter.Multivariant(presentation) is { } variants ? new(variants, HlsWriter.ContentType) : null;
             _dash = DashWriter.Manifest(presentation) is { } mpd ? new(mpd, DashWriter.ContentType) : null;
             _storyboard = StoryboardTrack.Render(catalogue) is { } cues ? new(cues, StoryboardTrack.ContentType) : null;
-            foreach (var name in catalogue.Tracks.SelectMany(track => (string[])[track.Name, track.Name + TrackName.IFramesSuffix]))
+            var names = catalogue.Tracks.SelectMany(track => (string[])[track.Name, track.Name + TrackName.IFramesSuffix]);
+            foreach (var name in names.Concat(video.Captions.Select(track => track.PlaylistName)))
             {
                 if (HlsWriter.Media(presentation, name) is { } playlist)
                 {
@@ -54,7 +59,7 @@ public sealed class ServedVideo
         }
         else
         {
-            _private = new(catalogue);
+            _private = new(catalogue, Subtitles);
         }
 
         foreach (var track in catalogue.Tracks)
@@ -95,6 +100,8 @@ public sealed class ServedVideo
     public Extent Extent { get; }
 
     public SourceRange Range { get; }
+
+    public IReadOnlyList<PresentedSubtitles> Subtitles { get; }
 
     /// <summary>Empty before the version is READY.</summary>
     public ServedText Conformance { get; }

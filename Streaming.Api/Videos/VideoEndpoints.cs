@@ -9,7 +9,14 @@ namespace Streaming.Api.Videos;
 /// playback token, a private video is answered like an unknown one. Playlists with <c>?early=1</c>, and the segments in them, are served
 /// before the video is READY.
 /// </summary>
-public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, PlaybackAccess access, ObjectAnswer objects, ViewCounter views)
+public sealed class VideoEndpoints(
+    VideoCache videos,
+    EarlyVideos early,
+    PlaybackAccess access,
+    ObjectAnswer objects,
+    ViewCounter views,
+    CaptionFiles captions
+)
 {
     public void Map(IEndpointRouteBuilder routes)
     {
@@ -37,7 +44,7 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
             (context, video, grant) =>
                 video.FindSegment(context.RouteValue("segmentId"), grant) is { } segment
                     ? objects.SendAsync(context, segment, Caching.Immutable.For(grant))
-                    : Problems.UnknownSegment.ToResult().ExecuteAsync(context),
+                    : SendCaptionsAsync(context, video, grant),
             static _ => true
         );
         MapRead("/poster", (context, video, grant) => SendImageAsync(context, video.Poster, grant))
@@ -135,6 +142,13 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
         }
 
         return SendAsync(context, video, manifest, grant, Problems.UnknownTrack, "The token's max_height excludes every rendition.");
+    }
+
+    private async Task SendCaptionsAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant)
+    {
+        var videoId = Guid.ParseExact(context.RouteValue("videoId"), "D");
+        var file = await captions.FindAsync(videoId, video, context.RouteValue("segmentId"), context.RequestAborted);
+        await SendAsync(context, video, file, grant, Problems.UnknownSegment);
     }
 
     private Task SendImageAsync(HttpContext context, ServedObject? image, PlaybackGrant? grant) =>

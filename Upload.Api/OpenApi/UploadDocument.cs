@@ -23,6 +23,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ["playlistId"] = ("The playlist's id.", Problems.UnknownPlaylist),
         ["shareLinkId"] = ("The share link's id.", Problems.UnknownShareLink),
         ["jobId"] = ("The job's id.", Problems.UnknownJob),
+        ["language"] = ("A BCP 47 tag, such as en or pt-BR.", Problems.InvalidField),
         ["name"] = ("The name of an output file, as in the playlist.", Problems.UnknownRoute),
         ["entryId"] = ("The entry's id.", Problems.UnknownDeadLetter),
         ["uploadId"] = ("The upload's id.", Problems.UnknownUpload),
@@ -56,7 +57,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
             name switch
             {
                 "partNumber" or "version" => typeof(int),
-                "name" or "streamId" => typeof(string),
+                "name" or "language" or "streamId" => typeof(string),
                 _ => typeof(Guid),
             }
         );

@@ -21,6 +21,7 @@ internal static class ActionRoutes
         own.MapEditActions();
         own.MapJobActions();
         own.MapFileActions();
+        own.MapCaptionActions();
         own.MapModerationActions();
         MapStreams(own);
         own.MapAccountActions();

@@ -98,13 +98,19 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         string path,
         object? body,
         bool asStream = false,
-        HttpStatusCode? accept = null
+        HttpStatusCode? accept = null,
+        string? ifMatch = null
     )
     {
         using HttpRequestMessage request = new(method, $"http://{ServiceOf(path)}{path}");
         if (body is not null)
         {
             request.Content = body as HttpContent ?? JsonContent.Create(body, body.GetType(), options: OptionsFor(path));
+        }
+
+        if (ifMatch is not null)
+        {
+            request.Headers.IfMatch.Add(EntityTagHeaderValue.TryParse(ifMatch, out var tag) ? tag : new("\"\""));
         }
 
         if (accessor.HttpContext is { } context)

@@ -35,6 +35,10 @@ public sealed record Video
     public string? Storyboard { get; init; }
     public IReadOnlyList<DownloadInfo> Downloads { get; init; } = [];
     public string? Highlight { get; init; }
+
+    public IReadOnlyList<CaptionAddress> Captions { get; init; } = [];
+
+    public IReadOnlyList<MomentInfo> Moments { get; init; } = [];
     public DateTimeOffset? DeletedAt { get; init; }
 
     public TakedownInfo? Takedown { get; init; }

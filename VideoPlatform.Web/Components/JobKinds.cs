@@ -10,6 +10,8 @@ internal static class JobKinds
         {
             "distribute" => Text("Copy to the chunk store"),
             "edge" => Text("Copy on the storage nodes"),
+            "subtitles" => Text("Subtitles from the video file"),
+            "transcribe" => Text("Automatic captions"),
             _ => Text("Adaptive stream"),
         };
 }

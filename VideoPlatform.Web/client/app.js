@@ -1,5 +1,6 @@
 // What every page has: forms that answer in place, parts that stay current, small conveniences. Every page works without it.
 import { ask } from './ask.js';
+import './captions/elements.ts';
 import { refresh, watchParts, watchVideos } from './live.js';
 import { more, renew, restart, watchEnds } from './paging.js';
 import { preparePlaylists } from './playlist.ts';

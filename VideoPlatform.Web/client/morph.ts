@@ -35,7 +35,7 @@ export function morph(part: Element, fresh: Element): void {
 }
 
 function belongsToScript(element: Element): boolean {
-  return element.matches('media-controller, [data-video] progress') || (element.matches('a') && isLong(element));
+  return element.matches('media-controller, [data-scripted], [data-video] progress') || (element.matches('a') && isLong(element));
 }
 
 /** Returns the rows after the first page, which is all that a response has. */

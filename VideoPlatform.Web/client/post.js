@@ -4,7 +4,8 @@ const tokenName = '__RequestVerificationToken';
 
 async function send(action, form) {
   try {
-    const response = await fetch(action, { method: 'POST', body: new URLSearchParams(form), headers: { Accept: 'application/json' } });
+    const body = [...form.values()].some(value => value instanceof File) ? form : new URLSearchParams(form);
+    const response = await fetch(action, { method: 'POST', body, headers: { Accept: 'application/json' } });
     const text = await response.text();
     return { response, answer: text.startsWith('{') ? JSON.parse(text) : undefined };
   } catch {

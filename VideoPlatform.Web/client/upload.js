@@ -1,4 +1,5 @@
 // The upload page: files are dropped anywhere or chosen, wait for their turn, and are sent two at a time.
+import { addSidecar, attachSidecars, isSendingSidecars, isSidecar } from './captions/sidecars.ts';
 import { t } from './texts.js';
 import { announce, toast } from './toast.js';
 import { size, span } from './units.js';
@@ -42,11 +43,12 @@ function next() {
     running.add(row);
     row.send();
   }
+  attachSidecars([...rows.values()]);
   summarize();
 }
 
 function add(files) {
-  for (const file of files) {
+  for (const file of [...files].filter(file => !isSidecar(file))) {
     const key = `upload:${file.name}:${file.size}:${file.lastModified}`;
     const known = rows.get(key);
     if (known?.videoId) rows.delete(key); // it is sent again, as another video
@@ -60,6 +62,8 @@ function add(files) {
     rows.set(key, row);
     page.enqueue(row);
   }
+  [...files].filter(isSidecar).forEach(addSidecar); // after the videos, or an earlier one of the same name would get them
+  next();
 }
 
 // After a reload the browser does not have the files any more. What was sent of them is still there.
@@ -101,7 +105,7 @@ addEventListener('drop', async event => {
   add([...files].filter(file => !names.has(file.name)));
   for (const folder of folders) add(await filesIn(folder));
 });
-addEventListener('beforeunload', event => [...rows.values()].some(row => row.isOpen) && event.preventDefault());
+addEventListener('beforeunload', event => (isSendingSidecars() || [...rows.values()].some(row => row.isOpen)) && event.preventDefault());
 
 // Other pages open beside this one while it sends.
 list.addEventListener('click', event => {

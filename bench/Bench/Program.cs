@@ -16,6 +16,7 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["upload"] = UploadBench.RunAsync,
     ["status"] = StatusBench.RunAsync,
     ["search"] = SearchBench.RunAsync,
+    ["transcripts"] = TranscriptsBench.RunAsync,
     ["start"] = PlatformStartBench.RunAsync,
     ["nodes"] = NodesBench.RunAsync,
     ["commits"] = CommitsBench.RunAsync,

@@ -7,6 +7,7 @@ using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Analytics;
 using VideoPlatform.Management.Audit;
 using VideoPlatform.Management.Authors;
+using VideoPlatform.Management.Captions;
 using VideoPlatform.Management.Downloads;
 using VideoPlatform.Management.Editing;
 using VideoPlatform.Management.Events;
@@ -29,6 +30,7 @@ public static class ManagementApi
     public static IServiceCollection AddManagement(this IServiceCollection services)
     {
         services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddJobStore().AddWebhookStore().AddMonitoringStore();
+        services.AddCaptions();
         services.AddEditing();
         services.AddModeration().AddUsage().AddAudit();
         services.AddChapters().AddAuthors().AddPlaylists().AddShareLinks();
@@ -61,6 +63,7 @@ public static class ManagementApi
         routes.MapVideos();
         routes.MapEditing();
         routes.MapPublicVideos();
+        routes.MapCaptions();
         routes.MapPrivatePlayback();
         routes.MapChapters();
         routes.MapPlaylists();

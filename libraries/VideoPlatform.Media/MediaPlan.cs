@@ -112,6 +112,8 @@ public sealed record SourceInfo(
     IReadOnlyList<string> AudioCodecs
 )
 {
+    public EmbeddedSubtitles? Subtitles { get; init; }
+
     /// <summary>Set when the version is finished.</summary>
     public IReadOnlyList<MediaWarning>? Warnings { get; init; }
 

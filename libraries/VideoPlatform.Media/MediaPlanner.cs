@@ -220,6 +220,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             )
             {
                 Chapters = SourceChapters.Of(source),
+                Subtitles = SubtitlePlanner.Plan(source, origin, audio),
             },
             Normalized = source.Normalized?.File,
             Cover = source.Cover,

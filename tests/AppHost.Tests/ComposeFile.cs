@@ -30,7 +30,11 @@ internal sealed partial class ComposeFile(JsonNode manifest)
     /// <summary>What deploy/compose computes, and optional secrets, which do not belong in the tracked settings.env.</summary>
     private static readonly Dictionary<string, string[]> _furtherVariables = new(StringComparer.Ordinal)
     {
-        ["processing-worker"] = ["Worker__WorkersPerMachine: \"${WORKERS_PER_MACHINE:-1}\""],
+        ["processing-worker"] =
+        [
+            "Worker__WorkersPerMachine: \"${WORKERS_PER_MACHINE:-1}\"",
+            "Transcription__ApiKey: \"${TRANSCRIPTION_API_KEY}\"",
+        ],
         ["upload-api"] = ["Mail__Password: \"${MAIL_PASSWORD}\""],
         ["web"] = ["Oidc__ClientSecret: \"${OIDC_CLIENT_SECRET}\""],
     };
@@ -128,7 +132,7 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         StringBuilder text = new(
             """
             # Copied into .env by deploy/start, which generates what is empty. Secrets consist of letters and digits.
-            # Optional: MAIL_PASSWORD, OIDC_CLIENT_SECRET, and your own servers instead of the bundled ones (docs/stores.md):
+            # Optional: MAIL_PASSWORD, OIDC_CLIENT_SECRET, TRANSCRIPTION_API_KEY, and your own servers (docs/stores.md):
             # POSTGRES_SERVER='Host=...;SSL Mode=VerifyFull'
             # POSTGRES_ACCOUNT='Username=...;Password=...'
             # MESSAGING_CONNECTION='amqps://USER:PASSWORD@HOST/VHOST'

@@ -100,6 +100,7 @@ TestAssembly[] assemblies =
     new("Streaming.Tests", 400),
     new("Backup.Tests", 400),
     new("Web.Tests", 100, SharesServers: false),
+    new("Captions.Tests", 60, SharesServers: false),
 ];
 var encoding = Array.FindAll(assemblies, assembly => assembly.Name is "Media.Tests" or "Worker.Tests");
 if (ffmpeg is not null)

@@ -28,6 +28,7 @@ grant select, insert, update, delete on
 grant select, delete on upload_sessions, upload_parts to processing_worker;
 grant update (idempotency_key) on upload_sessions to processing_worker;
 grant select, insert, update, delete on video_order, video_words to processing_worker;
+grant select, insert, update, delete on captions, caption_jobs, spoken_words, spoken_passages to processing_worker;
 grant select, insert on restorable_videos to processing_worker;
 grant select, delete on missing_copies to processing_worker;
 grant select, insert, update, delete on all_sweeps, video_sources, poster_uploads to processing_worker;
@@ -40,6 +41,7 @@ grant select, insert, update on webhook_deliveries to live_api, processing_worke
 grant select on videos, video_versions, early_segments, jobs, edge_copies, streams, live_sessions, live_tracks, live_segments to streaming_api;
 grant select (job_id) on dead_letters to streaming_api;
 grant select, insert, update on video_views, viewing_days, viewing_batches to streaming_api;
+grant select on captions to streaming_api;
 grant select (id, owner_id, public_key) on signing_keys to streaming_api;
 
 -- The triggers that keep totals run with the owner's rights. No service may call their functions, or attach them to a table of its own.

@@ -77,6 +77,10 @@ public static partial class SearchText
         StringBuilder query = new();
         StringBuilder file = new();
         HashSet<string> wanted = [];
+        List<List<string>> alternatives =
+        [
+            [],
+        ];
         string? beginning = null;
         var isAfterOr = true;
         foreach (var (index, term) in terms.Index())
@@ -86,6 +90,7 @@ public static partial class SearchText
             {
                 query.Append(" | ");
                 file.Append(" | ");
+                alternatives.Add([]);
                 isAfterOr = true;
                 continue;
             }
@@ -96,6 +101,7 @@ public static partial class SearchText
             isAfterOr = false;
             if (!term.IsExcluded)
             {
+                alternatives[^1].Add(term.ToQuery(beginning is not null));
                 wanted.UnionWith(term.Words.SelectMany(term.FormsOf));
             }
         }
@@ -104,6 +110,8 @@ public static partial class SearchText
         return new(query.ToString(), wanted, beginning)
         {
             FileText = terms.Count == 0 || terms.Exists(term => term.IsExcluded) ? null : file.ToString(),
+            Alternatives = alternatives.FindAll(each => each.Count > 0),
+            Excluded = string.Join(" | ", terms.Where(term => term.IsExcluded).Select(term => term.ToQuery(false).TrimStart('!'))),
         };
     }
 
@@ -191,8 +199,23 @@ public sealed record SearchQuery(string Text, IReadOnlySet<string> Words, string
     /// <summary>A <c>tsquery</c> for file names, or <see langword="null"/> if they are not searched.</summary>
     public string? FileText { get; init; }
 
+    /// <summary>For captions: the wanted terms between the <c>or</c>s, each for <c>to_tsquery</c>.</summary>
+    internal IReadOnlyList<IReadOnlyList<string>> Alternatives { get; init; } = [];
+
+    /// <summary>For <c>to_tsquery</c>: any of the excluded terms, or empty.</summary>
+    internal string Excluded { get; init; } = "";
+
+    /// <summary>Whether the set of a track's words cannot decide a match.</summary>
+    internal bool NeedsPassages => Excluded.Length > 0 || Text.Contains("<->");
+
     /// <summary>Returns the query that does not find longer words.</summary>
-    public SearchQuery WithWholeWords() => new(Text.Replace("':*", "'"), Words, null) { FileText = FileText?.Replace("':*", "'") };
+    public SearchQuery WithWholeWords() =>
+        new(Text.Replace("':*", "'"), Words, null)
+        {
+            FileText = FileText?.Replace("':*", "'"),
+            Alternatives = [.. Alternatives.Select(terms => terms.Select(term => term.Replace("':*", "'")).ToList())],
+            Excluded = Excluded,
+        };
 
     public bool Finds(string word) =>
         Words.Contains(word) || (Beginning is not null && word.StartsWith(Beginning, StringComparison.Ordinal));

@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Captions;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Transitions;
@@ -261,6 +262,15 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                 if (run is { Job.Kind: JobKind.Ingest, Video.Version: > 0 })
                 {
                     await VersionSwitch.CompleteAsync(run.Transaction, run.Video, run.Job.Id, ct);
+                }
+
+                if (run.Job.Kind == JobKind.Ingest)
+                {
+                    await CaptionRows.IndexAllAsync(run.Transaction.Connection, run.Video.Id, ct);
+                    if (run.Video.Version == 0 || task.Edit == EditKind.Replace)
+                    {
+                        await CaptionJobs.SourcePublishedAsync(run.Transaction, run.Video, ct);
+                    }
                 }
 
                 await run.Transaction.MoveAsync(run.Job, run.Video, JobTrigger.LastTaskDone, null, ct);

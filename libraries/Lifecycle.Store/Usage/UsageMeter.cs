@@ -74,7 +74,7 @@ public sealed class UsageMeter(LifecycleDatabase database, ObjectStore objects)
         // A change during the listing has replaced the claim, and the result is dropped. A source that is being completed is not listed.
         await database.Source.ExecuteAsync(
             """
-            update video_usage u set renditions = $4, outputs = $5,
+            update video_usage u set outputs = $5, renditions = $4 + (select coalesce(sum(bytes), 0) from captions where video_id = $1),
                 source = greatest($3, case when v.state <> 'DELETED' then v.source_bytes end),
                 due = now() + case
                     when v.state = 'UPLOADING' or exists (select from jobs where video_id = $1 and state = 'processing') then $6

@@ -29,6 +29,9 @@ public sealed record VideoFilter(Guid? OwnerId, string[] States, VideoOrder Orde
     /// <summary>Whether internal videos count as public.</summary>
     internal bool IncludesInternal { get; init; }
 
+    /// <summary>Whether the list has the videos that match only in their captions, instead of the others.</summary>
+    internal bool IsSpoken { get; init; }
+
     /// <summary>The videos have all of them.</summary>
     public IReadOnlyList<string> Tags { get; init; } = [];
 

@@ -20,7 +20,7 @@ internal enum WordLookup
 /// literals: owner, states, times and limits. So Postgres keeps each statement's plan instead of making it for every request, and a small
 /// account never gets the plan of a large one, which could read all of that account's rows.
 /// </summary>
-internal sealed class VideoListSql
+internal sealed partial class VideoListSql
 {
     /// <summary>Videos whose words are compared one by one. This takes 4 ms.</summary>
     private const int Window = 10_000;
@@ -37,6 +37,7 @@ internal sealed class VideoListSql
     private readonly List<object?> _parameters = [];
     private readonly VideoFilter _filter;
     private readonly string _query;
+    private readonly string _marks = "";
 
     /// <summary>The part of the query that was typed.</summary>
     private readonly string _search = "";
@@ -57,7 +58,7 @@ internal sealed class VideoListSql
             .. filter.Visibility is { } visibility ? (string[])[Quoted($"+{visibility}") + orInternal] : [],
             .. filter.Tags.Select(tag => Quoted($"#{tag}")),
         ];
-        _query = string.Join(" && ", marks.Select(mark => $"{Value(mark)}::tsquery"));
+        _query = _marks = string.Join(" && ", marks.Select(mark => $"{Value(mark)}::tsquery"));
         if (filter.Search is { } search)
         {
             _search = $"to_tsquery('simple', {Value(search.Text)})";
@@ -96,6 +97,11 @@ internal sealed class VideoListSql
     public string Page(VideoPosition? after, int most, WordLookup lookup)
     {
         var isIndexed = lookup != WordLookup.NextVideos;
+        if (_filter.IsSpoken)
+        {
+            return SpokenPage(after, most, isIndexed);
+        }
+
         var join = IsNarrowed ? "join videos v on v.id = s.video_id" : VideoOfMatch;
         var id = _filter.UsesWords || Column is not null ? "s.video_id" : "v.id";
         var (source, key, matches) = (_filter.UsesWords, _filter.Order) switch
@@ -124,10 +130,12 @@ internal sealed class VideoListSql
         $"select count(*), count(*) filter (where words @@ {Words}) from ({Next(after, Sampled)}) sampled";
 
     /// <summary>Counts the videos, but at most <paramref name="most"/>.</summary>
-    public string Count(int most) => $"select count(*) from (select from {Unordered(Words)} limit {most}) counted";
+    public string Count(int most) =>
+        $"select count(*) from (select from {(_filter.IsSpoken ? SpokenUnordered() : Unordered(Words))} limit {most}) counted";
 
     /// <summary>Lets Postgres estimate the number of videos from its statistics.</summary>
-    public string Estimate() => $"explain (format json) select from {Unordered(_query)}";
+    public string Estimate() =>
+        $"explain (format json) select from {(_filter.IsSpoken ? SpokenUnordered(isEstimate: true) : Unordered(_query))}";
 
     private string Unordered(string words) =>
         !_filter.UsesWords ? $"videos v where {Conditions()}"

@@ -4,7 +4,7 @@ namespace Lifecycle.Store.Videos;
 /// Lists and searches videos. The index of words finds rare words, because there are few matches to sort. Frequent words are found sooner
 /// by looking through the next videos in the list's order. So neither kind of word takes long.
 /// </summary>
-public sealed class VideoLists(LifecycleDatabase database)
+public sealed partial class VideoLists(LifecycleDatabase database)
 {
     /// <summary>Matches among the sampled videos up to which a search uses the index of words first.</summary>
     private const int MaxRare = 2;
@@ -20,7 +20,7 @@ public sealed class VideoLists(LifecycleDatabase database)
     /// <summary>Estimates from which the videos are not counted, because there are certainly more than <see cref="MaxCounted"/>.</summary>
     private const int MinUncounted = 5 * MaxCounted;
 
-    public async Task<FoundVideos> ListAsync(VideoFilter filter, VideoPosition? after, int most, CancellationToken ct)
+    private async Task<FoundVideos> ListWrittenAsync(VideoFilter filter, VideoPosition? after, int most, CancellationToken ct)
     {
         if (!filter.UsesWords)
         {
@@ -83,7 +83,7 @@ public sealed class VideoLists(LifecycleDatabase database)
     }
 
     /// <returns>The number of videos; above 1,000 an estimate.</returns>
-    public async Task<long> CountAsync(VideoFilter filter, CancellationToken ct)
+    private async Task<long> CountOneAsync(VideoFilter filter, CancellationToken ct)
     {
         // For the beginning of a word, however rare, Postgres can estimate 2 % of all videos.
         var estimated = await EstimateAsync(filter with { Search = filter.Search?.WithWholeWords() }, ct);

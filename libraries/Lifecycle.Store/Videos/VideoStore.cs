@@ -1,6 +1,8 @@
+using Lifecycle.Contracts.Captions;
 using Lifecycle.Contracts.Chunks;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Storage;
+using Lifecycle.Store.Captions;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Edge;
 using Lifecycle.Store.Playback;
@@ -70,6 +72,8 @@ public sealed record VideoDetails(
 
     public SourceRange Range { get; init; }
 
+    public IReadOnlyList<CaptionTrack> Captions { get; init; } = [];
+
     public string SourceKey { get; init; } = ObjectKeys.Source(Id);
 
     /// <summary>The poster that the owner chose.</summary>
@@ -86,13 +90,13 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             coalesce(p.media, v.probe)::text, v.created_at, v.updated_at, {EdgeCopies.StateSql},
             {OwnerFields.Columns}, p.created_at, {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql},
         v.takedown_reason, v.taken_down_at,
-        v.version, {ServedRange.Columns}, v.source_key, v.poster::text, v.allows_download
+        v.version, {ServedRange.Columns}, v.source_key, v.poster::text, v.allows_download, {CaptionRows.TracksSql}
         """;
 
     internal const string Tables = "from videos v left join video_versions p on p.video_id = v.id and p.version = v.version";
 
     /// <summary>The index of the first column after <see cref="Columns"/>.</summary>
-    internal const int ColumnCount = 29;
+    internal const int ColumnCount = 30;
 
     public Task<VideoDetails?> FindAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync($"{Select} where v.id = $1 and v.state = any($2)", [videoId, VideoLifecycle.VisibleNames], Map, ct);
@@ -135,7 +139,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
         database.Source.FirstAsync(
             $"""
             select v.state, p.catalogue::text, p.conformance::text, {EdgeCopies.ReadySql}, {PrivateMedia.VideoSql},
-                v.revision, {ServedRange.Columns}, v.poster::text
+                v.revision, {ServedRange.Columns}, v.poster::text, {CaptionRows.TracksSql}
             from videos v
             left join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1 and v.state = any($2)
             """,
@@ -151,6 +155,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
                 Revision = row.GetInt32(7),
                 Range = ServedRange.Read(row, 8),
                 Poster = PosterOf(row, 10),
+                Captions = CaptionRows.ReadTracks(row, 11),
             },
             ct
         );
@@ -217,6 +222,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             Range = ServedRange.Read(row, 24),
             SourceKey = row.GetNullable<string>(26) ?? ObjectKeys.Source(row.GetGuid(0)),
             Poster = PosterOf(row, 27),
+            Captions = CaptionRows.ReadTracks(row, 29),
         };
 
     private static StoredObject? PosterOf(NpgsqlDataReader row, int column) =>
@@ -243,6 +249,8 @@ public sealed record PublishedVideo(VideoState State, string? Catalogue, string?
     public int Revision { get; init; }
 
     public SourceRange Range { get; init; }
+
+    public IReadOnlyList<CaptionTrack> Captions { get; init; } = [];
 
     /// <summary>The poster that the owner chose.</summary>
     public StoredObject? Poster { get; init; }

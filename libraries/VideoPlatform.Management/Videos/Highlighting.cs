@@ -20,7 +20,7 @@ internal static class Highlighting
     public static string? Of(VideoDetails video, SearchQuery search) =>
         Mark(video.Title, search) ?? Mark(video.Fields.Description, search) ?? Mark(string.Join(", ", video.Fields.Tags), search);
 
-    private static string? Mark(string text, SearchQuery search)
+    public static string? Mark(string text, SearchQuery search)
     {
         List<Word> words = [.. SearchText.WordsOf(text)];
         var first = words.FindIndex(word => search.Finds(word.Text));

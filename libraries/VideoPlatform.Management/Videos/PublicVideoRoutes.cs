@@ -1,6 +1,7 @@
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Transcripts;
 using VideoPlatform.Management.Chapters;
 
 namespace VideoPlatform.Management.Videos;
@@ -38,6 +39,12 @@ public sealed record PublicVideoBody(
     /// <summary>Seconds to add to the description's timestamps, if the video was trimmed after they were written.</summary>
     public double? DescriptionShift { get; init; }
 
+    /// <summary>Present once the video is ready, if it has any.</summary>
+    public IReadOnlyList<CaptionLink>? Captions { get; init; }
+
+    /// <summary>Only in the results of a search, if its words are spoken in the video.</summary>
+    public IReadOnlyList<MomentBody>? Moments { get; init; }
+
     internal static PublicVideoBody Of(VideoBody video) =>
         new(
             video.Id,
@@ -55,7 +62,10 @@ public sealed record PublicVideoBody(
             video.Poster,
             video.Storyboard,
             video.Playable
-        );
+        )
+        {
+            Captions = video.Captions,
+        };
 
     /// <summary>Returns another account's video for a list of the caller's. It is made of public fields alone.</summary>
     internal VideoBody ToListed(string visibility) =>
@@ -71,6 +81,7 @@ public sealed record PublicVideoBody(
             Playback = Playback,
             Poster = Poster,
             Storyboard = Storyboard,
+            Captions = Captions,
             Downloads = [],
             Owned = false,
         };
@@ -110,6 +121,7 @@ internal static class PublicVideoRoutes
         HttpRequest request,
         Caller? caller,
         VideoLists videos,
+        SpokenMoments spoken,
         ListTokens tokens,
         string? q,
         string[]? tag,
@@ -132,6 +144,7 @@ internal static class PublicVideoRoutes
         // A program with an API key may publish this list.
         var member = caller?.LoginId is null ? null : caller;
         var (shown, next) = page.Cut((await videos.ListAsync(filter.ForEveryone(member is not null), page.After, page.Asked, ct)).Videos);
+        var momentsOf = await MomentBody.FindAsync(spoken, shown, filter.Search, request, ct);
         var queries = member is null ? null : await tokens.SignAsync(member, shown, ct);
         if (member is not null)
         {
@@ -140,7 +153,14 @@ internal static class PublicVideoRoutes
 
         return PlainJson.Answer(
             new PublicVideosBody(
-                [.. shown.Select(video => PublicVideoBody.Of(VideoBody.Of(video, request, queries?.GetValueOrDefault(video.Id) ?? "")))],
+                [
+                    .. shown.Select(video =>
+                        PublicVideoBody.Of(VideoBody.Of(video, request, queries?.GetValueOrDefault(video.Id) ?? "")) with
+                        {
+                            Moments = momentsOf(video.Id),
+                        }
+                    ),
+                ],
                 next
             ),
             VideoJson.Default.PublicVideosBody

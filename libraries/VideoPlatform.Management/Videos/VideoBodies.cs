@@ -81,6 +81,12 @@ public sealed record VideoBody(
     /// </summary>
     public string? Highlight { get; init; }
 
+    /// <summary>Present once the video is ready, if it has any.</summary>
+    public IReadOnlyList<CaptionLink>? Captions { get; init; }
+
+    /// <summary>Only in the results of a search, if its words are spoken in the video.</summary>
+    public IReadOnlyList<MomentBody>? Moments { get; init; }
+
     /// <summary>False in a list for the public video of another account, which has only public fields. Otherwise absent.</summary>
     public bool? Owned { get; init; }
 
@@ -144,6 +150,7 @@ public sealed record VideoBody(
             Playable = video.IsPlayable ? VideoAddresses.Early(video.Id, request, query) : null,
             Poster = addresses.Poster,
             Storyboard = addresses.Storyboard,
+            Captions = CaptionLink.AllOf(video, addresses.Playback.Hls, query),
             Downloads = [.. video.Files.Select(file => DownloadBody.Of(file, request))],
             DeletedAt = video.State == VideoState.Deleted ? video.UpdatedAt : null,
             Takedown = video.Takedown,

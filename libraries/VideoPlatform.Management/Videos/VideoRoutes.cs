@@ -3,6 +3,7 @@ using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Edge;
 using Lifecycle.Store.Moderation;
+using Lifecycle.Store.Transcripts;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Management.Requests;
 
@@ -14,7 +15,7 @@ internal static class VideoRoutes
     internal static readonly ParameterDoc Search = new(
         "q",
         "query",
-        "Words in title, description, tags and your own file names, regardless of case, accents and plural. "
+        "Words in title, description, tags, captions and your own file names, regardless of case, accents and plural. "
             + "`\"a phrase\"`, `or` and `-without` work as in web search engines. "
             + "The last word can be incomplete, unless it is in quotes."
     );
@@ -126,6 +127,7 @@ internal static class VideoRoutes
         HttpRequest request,
         Caller caller,
         VideoLists videos,
+        SpokenMoments spoken,
         VideoStore store,
         ListTokens tokens,
         AccountNames names,
@@ -199,6 +201,7 @@ internal static class VideoRoutes
         );
         var (shown, next) = page.Cut(found.Videos);
         var ownerOf = await names.ReadAsync(caller.IsAdmin ? shown.Select(video => video.OwnerId) : [], ct);
+        var momentsOf = await MomentBody.FindAsync(spoken, shown, filter.Search, request, ct);
         var queries = await tokens.SignAsync(caller, shown, ct);
         request.HttpContext.Response.Headers.CacheControl = "no-store"; // because of the tokens
         return PlainJson.Answer(
@@ -214,6 +217,7 @@ internal static class VideoRoutes
                         ) with
                         {
                             Owner = ownerOf(video.OwnerId),
+                            Moments = momentsOf(video.Id),
                             Highlight = filter.Search is { } search ? Highlighting.Of(video, search) : null,
                         }
                     ),

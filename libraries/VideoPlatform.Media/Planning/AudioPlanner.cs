@@ -1,51 +1,12 @@
 using System.Text.RegularExpressions;
 using FFMpegCore;
+using Lifecycle.Contracts.Captions;
 
 namespace VideoPlatform.Media.Planning;
 
 /// <summary>Plans one rendition for each audio track of the source.</summary>
 internal static partial class AudioPlanner
 {
-    /// <summary>Maps the ISO 639-2 codes of containers to the shorter codes that RFC 5646 requires, and to the names for menus.</summary>
-    private static readonly Dictionary<string, (string Tag, string Name)> _languages = new(StringComparer.OrdinalIgnoreCase)
-    {
-        ["eng"] = ("en", "English"),
-        ["deu"] = ("de", "Deutsch"),
-        ["ger"] = ("de", "Deutsch"),
-        ["fra"] = ("fr", "Français"),
-        ["fre"] = ("fr", "Français"),
-        ["spa"] = ("es", "Español"),
-        ["ita"] = ("it", "Italiano"),
-        ["por"] = ("pt", "Português"),
-        ["nld"] = ("nl", "Nederlands"),
-        ["dut"] = ("nl", "Nederlands"),
-        ["rus"] = ("ru", "Русский"),
-        ["ukr"] = ("uk", "Українська"),
-        ["pol"] = ("pl", "Polski"),
-        ["ces"] = ("cs", "Čeština"),
-        ["cze"] = ("cs", "Čeština"),
-        ["swe"] = ("sv", "Svenska"),
-        ["nor"] = ("no", "Norsk"),
-        ["dan"] = ("da", "Dansk"),
-        ["fin"] = ("fi", "Suomi"),
-        ["ell"] = ("el", "Ελληνικά"),
-        ["gre"] = ("el", "Ελληνικά"),
-        ["hun"] = ("hu", "Magyar"),
-        ["ron"] = ("ro", "Română"),
-        ["rum"] = ("ro", "Română"),
-        ["tur"] = ("tr", "Türkçe"),
-        ["ara"] = ("ar", "العربية"),
-        ["heb"] = ("he", "עברית"),
-        ["hin"] = ("hi", "हिन्दी"),
-        ["jpn"] = ("ja", "日本語"),
-        ["kor"] = ("ko", "한국어"),
-        ["zho"] = ("zh", "中文"),
-        ["chi"] = ("zh", "中文"),
-        ["vie"] = ("vi", "Tiếng Việt"),
-        ["tha"] = ("th", "ไทย"),
-        ["ind"] = ("id", "Bahasa Indonesia"),
-    };
-
     public static IReadOnlyList<AudioTrackPlan> Plan(SourceReading source, long originTicks, MediaSettings settings)
     {
         var tracks = AudioSources
@@ -93,7 +54,7 @@ internal static partial class AudioPlanner
     private static string LanguageOf(AudioStream stream)
     {
         var code = Tag(stream, "language") ?? "";
-        if (_languages.TryGetValue(code, out var known))
+        if (LanguageTags.Known.TryGetValue(code, out var known))
         {
             return known.Tag;
         }
@@ -108,7 +69,7 @@ internal static partial class AudioPlanner
         var title = Unprintable().Replace(Tag(stream, "title") ?? "", "").Replace('"', '\'').Trim();
         var label =
             title.Length > 0 ? Cut(title, 80)
-            : _languages.TryGetValue(Tag(stream, "language") ?? "", out var known) ? known.Name
+            : LanguageTags.Known.TryGetValue(Tag(stream, "language") ?? "", out var known) ? known.Name
             : $"Audio {number}";
         var unique = label;
         for (var other = number; !taken.Add(unique); other++) // a title can itself end in such a number

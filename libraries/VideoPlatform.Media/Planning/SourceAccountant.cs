@@ -66,8 +66,12 @@ internal sealed class SourceAccountant(SourceReading source, MediaPlan plan)
                 WarningCodes.Audio
             ),
             "audio" => Lost("Audio", "it cannot be decoded", WarningCodes.Audio),
-            "subtitle" when stream.CodecName == "eia_608" => Lost("Caption", "closed captions are not supported", WarningCodes.Captions),
-            "subtitle" => Lost("Subtitle", "embedded subtitles are not supported", WarningCodes.Subtitles),
+            "subtitle" when plan.Source.Subtitles?.Tracks.Any(text => text.Stream == stream.Index) == true => Converted(
+                subject,
+                $"The {codec} subtitles become a caption track, in a job of their own."
+            ),
+            "subtitle" when stream.CodecName == "eia_608" => Lost("Caption", "the video changes its speed", WarningCodes.Captions),
+            "subtitle" => Lost("Subtitle", "only text subtitles at a constant speed are supported", WarningCodes.Subtitles),
             "data" or "attachment" => LeftOut(subject, "Data streams and attachments are not published."),
             _ => LeftOut(subject, $"Stream {stream.Index} was left out: its type is unknown.", WarningCodes.Stream),
         };
@@ -91,7 +95,7 @@ internal sealed class SourceAccountant(SourceReading source, MediaPlan plan)
 
     private IEnumerable<SourceEntry?> Properties() =>
         [
-            LeftOut("tags", "Tags are not published, except the title and language of an audio track."),
+            LeftOut("tags", "Tags are not published, except the title and language of a track."),
             _file.Chapters.Count switch
             {
                 0 => null,
@@ -128,9 +132,7 @@ internal sealed class SourceAccountant(SourceReading source, MediaPlan plan)
 
     private IEnumerable<SourceEntry?> Losses(FFProbeStream video, PictureSamples samples) =>
         [
-            samples.HasCaptions
-                ? LeftOut("captions", "The closed captions were left out of the playlists: they are not supported.", WarningCodes.Captions)
-                : null,
+            samples.HasCaptions ? Converted("captions", "CEA-608 captions become a caption track, in a job of their own.") : null,
             video.Side("projection") is not (null or "rectilinear")
                 ? LeftOut(
                     "projection",

@@ -17,9 +17,9 @@ public sealed class WarningTests
         var chapters = await Sources.WriteAsync([.. ";FFMETADATA1\n[CHAPTER]\nTIMEBASE=1/1\nSTART=0\nEND=1\ntitle=Secret\n"u8], "txt");
         var options = $"-map 0 -map 0 -map 1 {H264} -c:s {codec} -metadata:s title=Secret".Split(' ');
         var source = await Sources.MakeAsync("extras", container, [.. Sources.Inputs(Gray), "-i", subtitles, "-i", chapters, .. options]);
-        var report = (await PublishAsync(source, "video_left_out", "subtitles_left_out")).Report;
+        var report = (await PublishAsync(source, "video_left_out")).Report;
         Assert.Equal(
-            ["stream 0 converted", "stream 1 left_out", "stream 2 left_out"],
+            ["stream 0 converted", "stream 1 left_out", "stream 2 converted"],
             report.Source!.Take(3).Select(each => $"{each.Subject} {each.Outcome}")
         );
         Assert.DoesNotContain("Secret", JsonSerializer.Serialize(report, MediaJson.Default.ConformanceReport));
@@ -34,7 +34,8 @@ public sealed class WarningTests
         var source = await RemuxAsync(await ReplaceAsync(await MakeAsync("h264", H264, Gray), "00000165", $"{Caption}00000165"), "mp4");
         var projection = Box.Write("proj", [.. Box.Write("prhd", new byte[16]), .. Box.Write("equi", new byte[20])]);
         source = await AddAsync(source, "sv3d", [.. Box.Write("svhd", new byte[5]), .. projection]);
-        await PublishAsync(container == "mp4" ? source : await RemuxAsync(source, container), "captions_left_out", "spherical_left_out");
+        var video = await PublishAsync(container == "mp4" ? source : await RemuxAsync(source, container), "spherical_left_out");
+        Assert.Equal("eia_608", Assert.Single(video.Plan.Source.Subtitles!.Tracks).Codec);
     }
 
     [Fact]

@@ -1,0 +1,39 @@
+using System.Net;
+using Lifecycle.Contracts.Media;
+
+namespace Lifecycle.Contracts.Captions;
+
+/// <summary>A text and when it is shown, in milliseconds.</summary>
+/// <param name="Text">Valid WebVTT cue text: escaped, with balanced tags, and without blank lines.</param>
+/// <param name="Settings">Valid WebVTT cue settings, or empty.</param>
+public readonly record struct Cue(int Start, int End, string Text, string Settings = "")
+{
+    public static int MillisecondsOf(double seconds) => (int)Math.Round(seconds * 1000);
+
+    /// <summary>Returns the text on one line, without tags and escapes.</summary>
+    public string ToPlainText() =>
+        WebUtility.HtmlDecode(string.Concat(Text.Split('<', '>').Where((_, index) => index % 2 == 0))).Replace('\n', ' ');
+}
+
+/// <summary>Converts cues between source time and the time of a version.</summary>
+public static class CueTimes
+{
+    public static IEnumerable<Cue> Within(this IEnumerable<Cue> cues, int start, int end) =>
+        cues.Select(cue => cue with { Start = Math.Max(cue.Start, start), End = Math.Min(cue.End, end) }).Where(cue => cue.Start < cue.End);
+
+    public static IEnumerable<Cue> Shifted(this IEnumerable<Cue> cues, int milliseconds) =>
+        cues.Select(cue => cue with { Start = cue.Start + milliseconds, End = cue.End + milliseconds });
+
+    /// <param name="seconds">The version's duration, or <see langword="null"/> to keep cues after the end of the source.</param>
+    public static IEnumerable<Cue> ShownIn(this IEnumerable<Cue> stored, SourceRange range, double? seconds = null) =>
+        stored.Within(0, EndOf(range.End)).Shifted(-Cue.MillisecondsOf(range.Start)).Within(0, EndOf(seconds));
+
+    /// <summary>Replaces what a version shows. Cues that were trimmed off stay, so that undoing the trim restores them.</summary>
+    public static IEnumerable<Cue> Replacing(this IEnumerable<Cue> shown, IReadOnlyList<Cue> stored, SourceRange range)
+    {
+        var (start, end) = (Cue.MillisecondsOf(range.Start), EndOf(range.End));
+        return stored.Within(0, start).Concat(shown.Shifted(start).Within(start, end)).Concat(stored.Within(end, int.MaxValue));
+    }
+
+    private static int EndOf(double? seconds) => seconds is { } end ? Cue.MillisecondsOf(end) : int.MaxValue;
+}

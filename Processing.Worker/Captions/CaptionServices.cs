@@ -1,0 +1,22 @@
+using Lifecycle.Contracts.Jobs;
+using Lifecycle.Store.Captions;
+using Lifecycle.Store.Transcripts;
+using Processing.Worker.Tasks;
+using VideoPlatform.ServiceDefaults;
+
+namespace Processing.Worker.Captions;
+
+internal static class CaptionServices
+{
+    public static IServiceCollection AddCaptionTasks(this IServiceCollection services)
+    {
+        services.AddValidatedOptions<TranscriptionOptions>(TranscriptionOptions.Section);
+        return services
+            .AddSingleton(provider => provider.GetOptions<TranscriptionOptions>())
+            .AddSingleton<CaptionJobs>()
+            .AddSingleton<CaptionInputs>()
+            .AddSingleton<TranscriptionClient>()
+            .AddKeyedSingleton<ITaskHandler, SubtitlesTask>((JobKind.Subtitles, TaskKind.Finalize))
+            .AddKeyedSingleton<ITaskHandler, TranscribeTask>((JobKind.Transcribe, TaskKind.Finalize));
+    }
+}

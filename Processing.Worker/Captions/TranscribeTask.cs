@@ -1,0 +1,80 @@
+using Lifecycle.Contracts.Captions;
+using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Captions;
+using Lifecycle.Store.Transcripts;
+using Processing.Worker.Tasks;
+using VideoPlatform.Media.Captions;
+
+namespace Processing.Worker.Captions;
+
+/// <summary>Transcribes the next piece of a video's audio, so that a crash repeats one request. Times are milliseconds.</summary>
+internal sealed class TranscribeTask(
+    CaptionJobs jobs,
+    CaptionInputs inputs,
+    TranscriptionClient server,
+    TranscriptionOptions options,
+    TaskOutcomes outcomes
+) : ITaskHandler
+{
+    /// <summary>A shorter rest joins the last piece, because servers refuse very short audio.</summary>
+    private const int MinPiece = 1000;
+
+    public async Task<RunEnd> RunAsync(TaskContext context)
+    {
+        var (task, ct) = (context.Task, context.Stop);
+        if (await jobs.FindAsync(task.JobId, ct) is not { Catalogue.Audio: [var first, ..] tracks } work)
+        {
+            return await outcomes.CompleteCaptionsAsync(task, ct);
+        }
+
+        var language = LanguageTags.PrimaryOf(work.Language);
+        var track = tracks.FirstOrDefault(each => LanguageTags.PrimaryOf(each.Language) == language) ?? first;
+        var (trimmed, total) = (Cue.MillisecondsOf(work.Range.Start), TimesOf(track, track.Segments[^1]).End);
+        var start = Math.Max(0, work.DoneUntil - trimmed);
+        if (start >= total)
+        {
+            return await FinishAsync(task, work, ct);
+        }
+
+        context.Progress.Report((double)start / total);
+        var end = start + (options.PieceSeconds * 1000);
+        var isLast = total - end < MinPiece;
+        var audio = isLast ? await ReadAsync(context, track, start, total) : (await ReadAsync(context, track, start, end)).UntilPause();
+        if (audio.Length == 0)
+        {
+            throw new MediaUnusableException("The audio cannot be decoded.");
+        }
+
+        var (cues, failure) = await server.TranscribeAsync(audio, language, ct);
+        end = isLast ? total : start + audio.Length;
+        return await (
+            failure is null
+                ? outcomes.CompletePieceAsync(task, [.. cues.Shifted(trimmed + start)], trimmed + end, (double)end / total, ct)
+                : outcomes.FailAsync(task, failure, ct)
+        );
+    }
+
+    private async Task<RunEnd> FinishAsync(ClaimedTask task, CaptionWork work, CancellationToken ct)
+    {
+        if (work.Cues.Count == 0)
+        {
+            throw new MediaUnusableException("The transcription server found no speech.");
+        }
+
+        CaptionTrack track = new(work.Language, $"{LanguageTags.NameOf(work.Language)} (automatic)");
+        await outcomes.OfferCaptionsAsync(task, new(track, CaptionOrigin.Automatic, work.Cues), ct);
+        return await outcomes.CompleteCaptionsAsync(task, ct);
+    }
+
+    private async Task<SpeechAudio> ReadAsync(TaskContext context, Track track, int start, int end)
+    {
+        var segments = track.Segments.Where(each => TimesOf(track, each).End > start && TimesOf(track, each).Start < end).ToList();
+        var decoder = inputs.DecoderFor(context);
+        await inputs.DownloadAsync(decoder, track, segments, context.Stop);
+        var first = TimesOf(track, segments[0]).Start;
+        return (await decoder.ReadSpeechAsync(context.Stop)).Between(start - first, end - first);
+    }
+
+    private static (int Start, int End) TimesOf(Track track, Segment segment) =>
+        ((int)(segment.Start * 1000 / track.Timescale), (int)((segment.Start + segment.Duration) * 1000 / track.Timescale));
+}

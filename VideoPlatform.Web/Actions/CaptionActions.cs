@@ -1,0 +1,47 @@
+using Microsoft.AspNetCore.Mvc;
+using VideoPlatform.Web.Api;
+
+namespace VideoPlatform.Web.Actions;
+
+/// <summary>What the captions tab, its editor and the upload page do.</summary>
+internal static class CaptionActions
+{
+    /// <summary>Above the API's limit, so that the API explains a refusal.</summary>
+    private const int MaxFormBytes = 16 << 20;
+
+    public static void MapCaptionActions(this RouteGroupBuilder own)
+    {
+        var captions = own.MapGroup("/videos/{id:guid}/captions");
+        captions.MapPost("/", PutAsync).WithMetadata(new RequestSizeLimitAttribute(MaxFormBytes));
+        captions.MapGet("/{language}", GetAsync);
+        captions.MapPost("/delete", async (HttpContext context, PlatformApi api, Guid id, [FromForm] string language) =>
+        {
+            using var deleted = await api.SendAsync(HttpMethod.Delete, PathOf(id, language), null);
+            return context.Done("Deleted.");
+        });
+        captions.MapPost("/transcribe", async (HttpContext context, PlatformApi api, Guid id, [FromForm] string language) =>
+        {
+            using var started = await api.SendAsync(HttpMethod.Post, $"{PathOf(id, language)}/transcribe", null);
+            return context.Done("The captions are being made.");
+        });
+    }
+
+    /// <summary>An empty segment, or one of dots, would lead to another route.</summary>
+    private static string PathOf(Guid id, string language) =>
+        $"/api/v1/videos/{id}/captions/{Uri.EscapeDataString(language.Trim().Replace('.', '-').PadRight(1, '-'))}";
+
+    private static async Task<IResult> GetAsync(HttpContext context, PlatformApi api, Guid id, string language)
+    {
+        using var track = await api.SendAsync(HttpMethod.Get, PathOf(id, language), null);
+        context.Response.Headers.ETag = track.Headers.ETag?.Tag;
+        return Results.Bytes(await track.Content.ReadAsByteArrayAsync(context.RequestAborted), "text/vtt; charset=utf-8");
+    }
+
+    private static async Task<IResult> PutAsync(HttpContext context, PlatformApi api, Guid id, IFormCollection form)
+    {
+        using StreamContent file = new(form.Files is [var first, ..] ? first.OpenReadStream() : Stream.Null);
+        var path = $"{PathOf(id, $"{form["language"]}")}?label={Uri.EscapeDataString($"{form["label"]}")}";
+        using var saved = await api.SendAsync(HttpMethod.Put, path, file, ifMatch: form["etag"]);
+        return form.ContainsKey("etag") ? Results.Json(new { etag = saved.Headers.ETag?.Tag }) : context.Done("Saved.");
+    }
+}

@@ -1,0 +1,3 @@
+export const partOf = <T extends HTMLElement>(root: ParentNode, selector: string) => root.querySelector(selector) as T;
+
+export const videoOfPage = () => document.querySelector<HTMLVideoElement>('hls-video');

@@ -1,0 +1,128 @@
+using Lifecycle.Contracts.Captions;
+using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Jobs;
+using Lifecycle.Store.Limiting;
+using Lifecycle.Store.Transitions;
+
+namespace Lifecycle.Store.Captions;
+
+/// <param name="Cues">What earlier runs have transcribed, up to the millisecond <paramref name="DoneUntil"/> of the source.</param>
+/// <param name="Subtitles">What the plan has found in the source, as JSON.</param>
+/// <param name="Catalogue">Of the served version, like <paramref name="Range"/>.</param>
+public sealed record CaptionWork(
+    IReadOnlyList<Cue> Cues,
+    int DoneUntil,
+    string Language,
+    string? Subtitles,
+    Catalogue Catalogue,
+    SourceRange Range
+);
+
+/// <summary>Creates the jobs that make caption tracks. They begin when the video is READY, and never change its state.</summary>
+public sealed class CaptionJobs(LifecycleDatabase database)
+{
+    /// <summary>Lower than the priority of the jobs that make videos READY.</summary>
+    private const int Priority = 3;
+
+    /// <returns>The new job, or the one that is already transcribing this language.</returns>
+    /// <exception cref="StorageQuotaException">The account has no room.</exception>
+    public async Task<(CaptionOutcome Outcome, Guid JobId)> TranscribeAsync(Guid videoId, string language, CancellationToken ct)
+    {
+        const string HasAudio = "select catalogue -> 'audio' <> '[]' from video_versions where video_id = $1 and version = $2";
+        await using var transaction = await database.BeginAsync(ct);
+        var connection = transaction.Connection;
+        if (await transaction.LockVideoAsync(videoId, ct) is not { State: VideoState.Ready } video)
+        {
+            return (CaptionOutcome.NotReady, default);
+        }
+
+        var open = await connection.FirstAsync(
+            """
+            select j.id, c.language from caption_jobs c join jobs j on j.id = c.job_id
+            where c.video_id = $1 and c.subtitles is null and j.state = any($2)
+            """,
+            [videoId, JobLifecycle.OpenNames],
+            row => (Id: row.GetGuid(0), Language: row.GetString(1)),
+            ct
+        );
+        var known =
+            open.Language == language ? CaptionOutcome.Done
+            : open.Id != default ? CaptionOutcome.OtherJobOpen
+            : !await connection.ScalarAsync<bool>(HasAudio, [videoId, video.Version], ct) ? CaptionOutcome.NoAudio
+            : await CaptionRows.RefusalAsync(connection, videoId, language, CaptionOrigin.Automatic, ct);
+        if (known is { } outcome)
+        {
+            return (outcome, open.Id);
+        }
+
+        var jobId = await InsertAsync(transaction, video, language, null, ct);
+        await transaction.AuditAsync("job.create", jobId, [("video", $"{videoId}")], ct);
+        await transaction.EnforceStorageQuotaAsync(video.OwnerId, 1, ct);
+        await transaction.CommitAsync(ct);
+        return (CaptionOutcome.Created, jobId);
+    }
+
+    /// <returns><see langword="null"/> if the video's file was replaced, so that nothing is left to do.</returns>
+    public Task<CaptionWork?> FindAsync(Guid jobId, CancellationToken ct) =>
+        database.Source.FirstAsync(
+            $"""
+            select c.starts, c.ends, c.texts, c.done_until, c.language, c.subtitles::text, p.catalogue::text, {ServedRange.Columns}
+            from caption_jobs c join videos v on v.id = c.video_id join video_versions p on p.video_id = v.id and p.version = v.version
+            where c.job_id = $1
+            """,
+            [jobId],
+            row => new CaptionWork(
+                [.. CaptionRows.CuesOf(row)],
+                row.GetInt32(3),
+                row.GetString(4),
+                row.GetNullable<string>(5),
+                JsonSerializer.Deserialize(row.GetString(6), MediaJson.Default.Catalogue)!,
+                ServedRange.Read(row, 7)
+            ),
+            ct
+        );
+
+    /// <summary>Follows the first version of a source: ends the work on the previous one, and has its subtitles extracted.</summary>
+    internal static async Task SourcePublishedAsync(LifecycleTransaction transaction, LockedVideo video, CancellationToken ct)
+    {
+        var (subtitles, language, outdated) = await transaction.Connection.FirstAsync(
+            """
+            with outdated as (delete from caption_jobs where video_id = $1 returning job_id)
+            select p.media ->> 'subtitles', v.language, array(table outdated)
+            from videos v join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1
+            """,
+            [video.Id],
+            row => (row.GetNullable<string>(0), row.GetNullable<string>(1), row.GetFieldValue<Guid[]>(2)),
+            ct
+        );
+        foreach (var jobId in outdated)
+        {
+            TaskFailure replaced = new(FailureCategory.Cancelled, "The video's file was replaced.", null, IsPermanent: true);
+            await transaction.MoveAsync((await transaction.LockJobAsync(jobId, ct))!, video, JobTrigger.Cancelled, replaced, ct);
+        }
+
+        if (subtitles is not null)
+        {
+            await InsertAsync(transaction, video, LanguageTags.Normalize(language) ?? LanguageTags.Unknown, subtitles, ct);
+        }
+    }
+
+    private static async Task<Guid> InsertAsync(
+        LifecycleTransaction transaction,
+        LockedVideo video,
+        string language,
+        string? subtitles,
+        CancellationToken ct
+    )
+    {
+        NewJob job = new(subtitles is null ? JobKind.Transcribe : JobKind.Subtitles, Version: 0, Priority: Priority);
+        var jobId = await JobStore.InsertAsync(transaction, video, JobTrigger.Created, job, ct);
+        await transaction.Connection.ExecuteAsync(
+            "insert into caption_jobs (job_id, video_id, language, subtitles) values ($1, $2, $3, $4::jsonb)",
+            [jobId, video.Id, language, subtitles],
+            ct
+        );
+        return jobId;
+    }
+}

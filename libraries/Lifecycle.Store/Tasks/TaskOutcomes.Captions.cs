@@ -1,0 +1,59 @@
+using Lifecycle.Contracts.Captions;
+using Lifecycle.Store.Captions;
+using Lifecycle.Store.Transitions;
+
+namespace Lifecycle.Store.Tasks;
+
+/// <summary>Ends the runs of tasks that make caption tracks.</summary>
+public sealed partial class TaskOutcomes
+{
+    /// <summary>Keeps the cues of one piece of audio and releases the task, so that more urgent work runs before the next piece.</summary>
+    /// <param name="doneUntil">The end of the piece, in milliseconds of the source.</param>
+    public Task<RunEnd> CompletePieceAsync(
+        ClaimedTask task,
+        IReadOnlyList<Cue> cues,
+        int doneUntil,
+        double progress,
+        CancellationToken ct
+    ) =>
+        EndAsync(
+            task,
+            async run =>
+            {
+                await WriteEndAsync(run, TaskTrigger.Preempted, TimeSpan.Zero, null, null, ct);
+                await run.Transaction.Connection.ExecuteAsync(
+                    """
+                    with shown as (update tasks set progress = $2 where job_id = $1)
+                    update caption_jobs set done_until = $3, starts = starts || $4, ends = ends || $5, texts = texts || $6 where job_id = $1
+                    """,
+                    [task.JobId, (float)progress, doneUntil, .. CaptionRows.ArraysOf(cues)],
+                    ct
+                );
+                await run.Transaction.PermitAsync(run.Job, 1, ct);
+            },
+            ct
+        );
+
+    /// <summary>Stores a track under the task's lease, unless the language has one from a better origin. The run continues.</summary>
+    public Task<RunEnd> OfferCaptionsAsync(ClaimedTask task, StoredCaptions captions, CancellationToken ct) =>
+        EndAsync(
+            task,
+            async run =>
+            {
+                var connection = run.Transaction.Connection;
+                if (await CaptionRows.RefusalAsync(connection, task.VideoId, captions.Track.Language, captions.Origin, ct) is null)
+                {
+                    await CaptionRows.WriteAsync(connection, task.VideoId, captions, ct);
+                    await run.Transaction.ContentChangedAsync(run.Video, ct);
+                }
+            },
+            ct
+        );
+
+    public Task<RunEnd> CompleteCaptionsAsync(ClaimedTask task, CancellationToken ct) =>
+        EndJobAsync(
+            task,
+            transaction => transaction.Connection.ExecuteAsync("delete from caption_jobs where job_id = $1", [task.JobId], ct),
+            ct
+        );
+}

@@ -1,0 +1,38 @@
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Transcripts;
+
+namespace VideoPlatform.Management.Videos;
+
+/// <summary>A cue with the words of a search.</summary>
+/// <param name="Start">Seconds.</param>
+/// <param name="Text">Plain text, with U+0002 before and U+0003 after each word that was found.</param>
+/// <param name="Url">The page that plays the video from there.</param>
+public sealed record MomentBody(double Start, string Language, string Text, string Url)
+{
+    /// <returns>A function that gives the moments of one of the videos, or <see langword="null"/> if it has none.</returns>
+    internal static async Task<Func<Guid, IReadOnlyList<MomentBody>?>> FindAsync(
+        SpokenMoments moments,
+        IReadOnlyList<VideoDetails> videos,
+        SearchQuery? search,
+        HttpRequest request,
+        CancellationToken ct
+    )
+    {
+        if (search is null)
+        {
+            return _ => null;
+        }
+
+        var captioned = videos.Where(video => video.Captions.Count > 0).DistinctBy(video => video.Id).ToDictionary(video => video.Id);
+        var found = (await moments.FindAsync([.. captioned.Keys], search, ct)).ToLookup(
+            moment => moment.VideoId,
+            moment => new MomentBody(
+                moment.Start / 1000.0,
+                moment.Language,
+                Highlighting.Mark(moment.Text, search) ?? moment.Text,
+                $"{VideoAddresses.Of(captioned[moment.VideoId], request, "").Playback.Watch}?t={moment.Start / 1000.0}"
+            )
+        );
+        return id => found.Contains(id) ? [.. found[id]] : null;
+    }
+}

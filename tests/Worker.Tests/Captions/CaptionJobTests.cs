@@ -1,0 +1,149 @@
+using System.Text;
+using Lifecycle.Contracts.Captions;
+using Lifecycle.Store.Captions;
+using Microsoft.AspNetCore.Http;
+
+namespace Worker.Tests.Captions;
+
+public sealed class CaptionJobTests(TranscribingWorker worker) : IClassFixture<TranscribingWorker>
+{
+    private const string Encode = "-c:v libx264 -preset ultrafast -pix_fmt yuv420p";
+
+    private readonly CaptionStore _captions = new(worker.Store.Database);
+    private readonly CaptionJobs _jobs = new(worker.Store.Database);
+
+    [Theory]
+    [InlineData("mkv", "srt -output_ts_offset 7")]
+    [InlineData("mkv", "ass", Traits = ["Category", "Long"])]
+    [InlineData("mkv", "webvtt", Traits = ["Category", "Long"])]
+    [InlineData("mp4", "mov_text", Traits = ["Category", "Long"])]
+    public async Task Embedded_subtitles_become_tracks_but_do_not_replace_the_owners(string container, string codec)
+    {
+        var srt = await Sources.WriteAsync([.. "1\n00:00:00,200 --> 00:00:00,800\nGrüße\n"u8], "srt");
+        var options = $"-map 0 -map 1 -map 1 -map 1 {Encode} -c:s {codec} -metadata:s:s language=ger -metadata:s:s:2 language=eng";
+        var source = await Sources.MakeAsync(
+            "subtitled",
+            container,
+            [.. Sources.Inputs(Sources.Picture("5", 1, size: "64x64")), "-i", srt, .. options.Split(' ')]
+        );
+        var video = await worker.Store.UploadAsync(source);
+        await PutAsync(video);
+        Assert.Equal("completed completed", await JobsAsync(video));
+        Assert.Equal(
+            ["de Embedded", "de-x-2 Embedded", "en Owner"],
+            (await _captions.ListAsync(video, Ct)).Select(each => $"{each.Track.Language} {each.Origin}")
+        );
+        Assert.Equal([new(200, 800, "Grüße")], (await _captions.FindAsync(video, "de", Ct))!.Cues);
+        Assert.Equal(CaptionOutcome.NoAudio, (await _jobs.TranscribeAsync(video, "fr", Ct)).Outcome);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task Captions_within_the_frames_become_a_track()
+    {
+        // CEA-608: load, "HI", show at frame 25; erase at 50. The same across the first cut between segments, and never erased.
+        Dictionary<int, string> pairs = new()
+        {
+            [1] = "9420",
+            [2] = "C849",
+            [25] = "942F",
+            [50] = "942C",
+            [140] = "9420",
+            [141] = "C849",
+            [160] = "942F",
+        };
+        var raw = await Sources.MakeAsync(
+            "frames",
+            "h264",
+            [.. Sources.Inputs(Sources.Picture("25", 8, size: "64x64")), .. $"{Encode} -g 1".Split(' ')]
+        );
+        var frames = (await File.ReadAllTextAsync(raw, Encoding.Latin1, Ct)).Split("\0\0\u0001e").Select(Encoding.Latin1.GetBytes).ToList();
+        var marked = frames
+            .Skip(1)
+            .SelectMany(
+                (frame, i) =>
+                    Convert
+                        .FromHexString($"00000106040EB50031474139340341FFFC{pairs.GetValueOrDefault(i, "8080")}FF8000000165")
+                        .Concat(frame)
+            );
+        var stream = await Sources.WriteAsync([.. frames[0], .. marked], "h264");
+        var video = await worker.Store.UploadAsync(await Sources.MakeAsync("closed-captions", "mp4", ["-i", stream, .. Encode.Split(' ')]));
+        Assert.Equal("completed completed", await JobsAsync(video));
+        var cues = (await _captions.FindAsync(video, "und", Ct))!.Cues;
+        Assert.Equal([new(1000, 2000, "HI"), new(6400, 7500, "HI")], cues.Within(0, 7500));
+    }
+
+    [Fact]
+    public async Task Long_audio_is_sent_in_pieces_that_end_in_pauses_and_a_failure_repeats_only_one()
+    {
+        var video = await TonesAsync(10);
+        worker.Pieces.Clear();
+        worker.Script.Enqueue(() => Task.FromResult<IResult?>(null));
+        worker.Script.Enqueue(() => Task.FromResult<IResult?>(Results.StatusCode(503)));
+        await _jobs.TranscribeAsync(video, "en-GB", Ct);
+        Assert.Equal("completed completed", await JobsAsync(video));
+
+        Assert.Equal(3, worker.Pieces.Count);
+        Assert.Equal(10, worker.Pieces.Sum(), 0.1);
+        var cues = (await _captions.FindAsync(video, "en-GB", Ct))!.Cues;
+        Assert.Equal(10, cues.Count);
+        Assert.All(cues, (cue, i) => Assert.Equal((1000.0 * i) + 600, cue.Start, 50.0));
+        Assert.Equal("A &lt;tone&gt;", cues[0].Text);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task Failures_leave_the_video_ready_and_the_owners_track_wins()
+    {
+        var video = await TonesAsync(1);
+        foreach (
+            var (status, body, reason) in new[]
+            {
+                (401, $"Incorrect key: {TranscribingWorker.Key}", "status 401"),
+                (200, """{"error":"failed to read audio data"}""", "no timed segments"),
+                (200, """{"segments":[{"start":0,"end":1,"text":" [BLANK_AUDIO]"}]}""", "no speech"),
+            }
+        )
+        {
+            worker.Script.Enqueue(() => Task.FromResult<IResult?>(Results.Text(body, statusCode: status)));
+            await _jobs.TranscribeAsync(video, "en", Ct);
+            var jobs = await JobsAsync(video);
+            Assert.Contains(reason, jobs);
+            Assert.DoesNotContain(TranscribingWorker.Key, jobs);
+        }
+
+        worker.Script.Enqueue(async () =>
+        {
+            await PutAsync(video);
+            return null;
+        });
+        await _jobs.TranscribeAsync(video, "en", Ct);
+        Assert.EndsWith(" completed", await JobsAsync(video));
+        Assert.Equal("Mine", Assert.Single((await _captions.FindAsync(video, "en", Ct))!.Cues).Text);
+        Assert.Equal(CaptionOutcome.TrackExists, (await _jobs.TranscribeAsync(video, "en", Ct)).Outcome);
+    }
+
+    private Task PutAsync(Guid video) => _captions.PutAsync(video, "en", null, [new(0, 500, "Mine")], _ => true, CancellationToken.None);
+
+    /// <summary>A tone begins 0.6 s after each whole second, and lasts into the next.</summary>
+    private async Task<Guid> TonesAsync(int seconds)
+    {
+        var tones = Sources.Inputs($"aevalsrc='sin(3000*t)*gt(t,0.6)*lt(mod(t+0.4,1),0.6)/2':d={seconds}");
+        var video = await worker.Store.UploadAsync(await Sources.MakeAsync($"tones-{seconds}", "wav", tones));
+        Assert.Equal("completed", await JobsAsync(video)); // without subtitles there is no second job
+        return video;
+    }
+
+    /// <returns>How each job has ended.</returns>
+    private Task<string> JobsAsync(Guid video) =>
+        Poll.UntilAsync(
+            () =>
+                worker.Store.ScalarAsync<string>(
+                    "select string_agg(coalesce(failure_reason, state), ' ' order by sequence) from jobs where video_id = $1",
+                    video
+                ),
+            states => !states.Contains("queued") && !states.Contains("processing"),
+            Timely.Within(90),
+            "the end of the jobs"
+        );
+}
