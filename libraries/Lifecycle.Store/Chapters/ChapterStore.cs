@@ -21,16 +21,13 @@ internal sealed partial class ChapterRowJson : JsonSerializerContext;
 
 public sealed class ChapterStore(LifecycleDatabase database)
 {
+    private const string Select = $"""
+        select v.chapters::text, coalesce(p.media, v.probe) ->> 'chapters', v.description_start, {ServedRange.Columns}
+        from videos v left join video_versions p on p.video_id = v.id and p.version = coalesce($2::int, v.version) where v.id = $1
+        """;
+
     public async Task<StoredChapters> ReadAsync(Guid videoId, CancellationToken ct) =>
-        await database.Source.FirstAsync(
-            $"""
-            select v.chapters::text, coalesce(p.media, v.probe) ->> 'chapters', v.description_start, {ServedRange.Columns}
-            from videos v left join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1
-            """,
-            [videoId],
-            row => new StoredChapters(Read(row, 0), Read(row, 1), row.GetDouble(2), ServedRange.Read(row, 3)),
-            ct
-        ) ?? new(null, null, 0, SourceRange.Whole);
+        await database.Source.FirstAsync(Select, [videoId, null], Map, ct) ?? new(null, null, 0, SourceRange.Whole);
 
     /// <param name="chapters">In order, with positions in the served version. Null returns to those of the description or file.</param>
     /// <returns>False if clients cannot see the video.</returns>
@@ -42,11 +39,10 @@ public sealed class ChapterStore(LifecycleDatabase database)
             return false;
         }
 
-        var range = await transaction.RangeOfAsync(video, ct);
-        var stored = chapters?.Select(chapter => chapter with { Start = range.ToSource(chapter.Start) }).ToArray();
+        var old = (await transaction.Connection.FirstAsync(Select, [videoId, null], Map, ct))!;
         var changed = await transaction.Connection.ExecuteAsync(
             "update videos set chapters = $2::jsonb where id = $1 and chapters is distinct from $2::jsonb",
-            [videoId, stored is null ? null : JsonSerializer.Serialize(stored, ChapterRowJson.Default.VideoChapterArray)],
+            [videoId, Write(chapters is { Count: > 0 } ? Merge(old, chapters) : chapters)],
             ct
         );
         if (changed > 0)
@@ -58,6 +54,52 @@ public sealed class ChapterStore(LifecycleDatabase database)
 
         return true;
     }
+
+    /// <summary>
+    /// If a job's version has another file, keeps chapters and timestamps where viewers saw them, and drops chapters that were trimmed off.
+    /// Must run before the video's row names the new file.
+    /// </summary>
+    /// <param name="video">With the version that is being replaced.</param>
+    internal static async Task CarryOverAsync(LifecycleTransaction transaction, LockedVideo video, Guid jobId, CancellationToken ct)
+    {
+        var connection = transaction.Connection;
+        var newStart = await connection.ScalarAsync<double?>(
+            "select j.range_start from jobs j, videos v where v.id = $1 and j.id = $2 and j.source_key is distinct from v.source_key",
+            [video.Id, jobId],
+            ct
+        );
+        if (newStart is { } start && await connection.FirstAsync(Select, [video.Id, video.Version], Map, ct) is { } old)
+        {
+            var shown = old.Custom is null ? null : VideoChapter.Within(old.Range, old.Custom);
+            await connection.ExecuteAsync(
+                "update videos set chapters = $2::jsonb, description_start = description_start + $3 where id = $1",
+                [video.Id, Write(shown?.Select(each => each with { Start = each.Start + start })), start - old.Range.Start],
+                ct
+            );
+        }
+    }
+
+    /// <summary>Replaces the chapters within a trim, and keeps the others for when it is undone.</summary>
+    private static IEnumerable<VideoChapter> Merge(StoredChapters old, IReadOnlyList<VideoChapter> shown)
+    {
+        var (range, stored) = (old.Range, old.Custom ?? []);
+        var within = shown.Select(each => each with { Start = range.ToSource(each.Start) }).ToList();
+
+        // Without a chapter at 0, an earlier one would reach into the trim.
+        var before = stored.Where(each => shown[0].Start == 0 && each.Start <= range.Start).TakeLast(VideoChapter.MaxCount).ToList();
+        if (before.Count > 0)
+        {
+            within[0] = within[0] with { Start = before[^1].Start };
+        }
+
+        var after = stored.Where(each => each.Start >= range.End && each.Start > within[^1].Start).Take(VideoChapter.MaxCount);
+        return [.. before.SkipLast(1), .. within, .. after];
+    }
+
+    private static string? Write(IEnumerable<VideoChapter>? chapters) =>
+        chapters is null ? null : JsonSerializer.Serialize(chapters.ToArray(), ChapterRowJson.Default.VideoChapterArray);
+
+    private static StoredChapters Map(NpgsqlDataReader row) => new(Read(row, 0), Read(row, 1), row.GetDouble(2), ServedRange.Read(row, 3));
 
     private static VideoChapter[]? Read(NpgsqlDataReader row, int column) =>
         JsonSerializer.Deserialize(row.GetNullable<string>(column) ?? "null", ChapterRowJson.Default.VideoChapterArray);

@@ -1,3 +1,4 @@
+using Lifecycle.Store.Chapters;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Transitions;
 
@@ -15,6 +16,7 @@ internal static class VersionSwitch
     {
         var connection = transaction.Connection;
         await VersionJobs.MarkEditedAsync(transaction, video.Id, ct); // release 09ba5978 can have created the job
+        await ChapterStore.CarryOverAsync(transaction, video, jobId, ct);
         await connection.ExecuteAsync(
             """
             with kept as (

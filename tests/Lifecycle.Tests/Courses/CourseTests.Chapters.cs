@@ -43,7 +43,31 @@ public sealed partial class CourseTests
         await TrimAsync(0);
         Assert.Equal("20 X, 27 Y", await ChaptersAsync(video));
 
+        await TrimAsync(30);
+        await SendAsync(_owner, $"PUT videos/{video}/chapters", 200, new { text = "0:00 Corrected" });
+        await TrimAsync(0);
+        Assert.Equal("20 X, 27 Corrected", await ChaptersAsync(video));
+
         Task TrimAsync(double start) => _store.ExecuteAsync("update video_versions set range_start = $2 where video_id = $1", video, start);
+    }
+
+    [Fact]
+    public async Task Chapters_stay_where_viewers_saw_them_when_a_trimmed_video_gets_another_file()
+    {
+        var video = await LectureAsync();
+        await SendAsync(_owner, $"PUT videos/{video}/chapters", 200, new { text = "0:00 Trimmed off\n0:50 X\n1:10 Y" });
+        await _store.ExecuteAsync("update video_versions set range_start = 60 where video_id = $1", video);
+        await SendAsync(_owner, $"PATCH videos/{video}", 200, new { description = "0:00 A\n0:05 B" });
+
+        using MultipartFormDataContent form = new() { { new ByteArrayContent("\0a video"u8.ToArray()), "file", "cut.mp4" } };
+        var token = await SendAsync(_owner, "POST upload-tokens", 201, new { replaces = video });
+        using var sent = await _host.Http.PostAsync(At(token, "upload_url"), form, Ct);
+        sent.EnsureSuccessStatusCode();
+        await _store.FinishAsync(await _store.ClaimAsync());
+
+        Assert.Equal("0 X, 10 Y", await ChaptersAsync(video));
+        await SendAsync(_owner, $"DELETE videos/{video}/chapters", 204);
+        Assert.Equal("0 A, 5 B", await ChaptersAsync(video));
     }
 
     [Fact]
