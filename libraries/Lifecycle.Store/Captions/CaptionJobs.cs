@@ -108,6 +108,25 @@ public sealed class CaptionJobs(LifecycleDatabase database)
         }
     }
 
+    /// <summary>Repeats an extraction that was cancelled before the video was restored, because no route starts one.</summary>
+    internal static async Task RestoredAsync(LifecycleTransaction transaction, LockedVideo video, CancellationToken ct)
+    {
+        var (language, subtitles) = await transaction.Connection.FirstAsync(
+            """
+            delete from caption_jobs c using jobs j
+            where c.video_id = $1 and c.subtitles is not null and j.id = c.job_id and j.state = 'cancelled'
+            returning c.language, c.subtitles::text
+            """,
+            [video.Id],
+            row => (row.GetString(0), row.GetNullable<string>(1)),
+            ct
+        );
+        if (subtitles is not null)
+        {
+            await InsertAsync(transaction, video, language, subtitles, ct);
+        }
+    }
+
     private static async Task<Guid> InsertAsync(
         LifecycleTransaction transaction,
         LockedVideo video,

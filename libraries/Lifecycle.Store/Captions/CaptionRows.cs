@@ -91,22 +91,13 @@ internal static class CaptionRows
         await IndexAsync(connection, videoId, captions, ct);
     }
 
-    /// <summary>Must follow a switch to another version, which shows other cues or shows them at other times.</summary>
-    public static async Task IndexAllAsync(NpgsqlConnection connection, Guid videoId, CancellationToken ct)
+    public static async Task<bool> DeleteAsync(NpgsqlConnection connection, Guid videoId, string language, CancellationToken ct)
     {
-        var languages = await connection.ListAsync(
-            "select language from captions where video_id = $1",
-            [videoId],
-            row => row.GetString(0),
-            ct
-        );
-        foreach (var language in languages)
-        {
-            await IndexAsync(connection, videoId, (await FindAsync(connection, videoId, language, ct))!, ct);
-        }
+        await SpokenIndex.RemoveAsync(connection, videoId, language, ct);
+        return await connection.ExecuteAsync("delete from captions where video_id = $1 and language = $2", [videoId, language], ct) == 1;
     }
 
-    private static async Task IndexAsync(NpgsqlConnection connection, Guid videoId, StoredCaptions captions, CancellationToken ct)
+    public static async Task IndexAsync(NpgsqlConnection connection, Guid videoId, StoredCaptions captions, CancellationToken ct)
     {
         var (range, seconds) = await connection.FirstAsync(
             $"""

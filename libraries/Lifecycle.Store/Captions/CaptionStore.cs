@@ -1,7 +1,6 @@
 using Lifecycle.Contracts.Captions;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Limiting;
-using Lifecycle.Store.Transcripts;
 using Lifecycle.Store.Transitions;
 
 namespace Lifecycle.Store.Captions;
@@ -103,15 +102,11 @@ public sealed class CaptionStore(LifecycleDatabase database)
             return CaptionOutcome.UnknownVideo;
         }
 
-        if (
-            await transaction.Connection.ExecuteAsync("delete from captions where video_id = $1 and language = $2", [videoId, language], ct)
-            == 0
-        )
+        if (!await CaptionRows.DeleteAsync(transaction.Connection, videoId, language, ct))
         {
             return CaptionOutcome.UnknownTrack;
         }
 
-        await SpokenIndex.RemoveAsync(transaction.Connection, videoId, language, ct);
         await transaction.ContentChangedAsync(video, ct);
         await transaction.AuditAsync("video.delete_captions", videoId, [("language", language)], ct);
         await transaction.CommitAsync(ct);

@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Captions;
 using Lifecycle.Store.Captions;
+using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Transitions;
 
 namespace Lifecycle.Store.Tasks;
@@ -43,6 +44,15 @@ public sealed partial class TaskOutcomes
                 var connection = run.Transaction.Connection;
                 if (await CaptionRows.RefusalAsync(connection, task.VideoId, captions.Track.Language, captions.Origin, ct) is null)
                 {
+                    if (
+                        captions.Origin == CaptionOrigin.Automatic
+                        && await CaptionRows.FindAsync(connection, task.VideoId, captions.Track.Language, ct) is { } old
+                    )
+                    {
+                        var range = await run.Transaction.RangeOfAsync(run.Video, ct); // only this part was transcribed
+                        captions = captions with { Cues = [.. captions.Cues.ShownIn(range).Replacing(old.Cues, range)] };
+                    }
+
                     await CaptionRows.WriteAsync(connection, task.VideoId, captions, ct);
                     await run.Transaction.ContentChangedAsync(run.Video, ct);
                 }

@@ -266,11 +266,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
 
                 if (run.Job.Kind == JobKind.Ingest)
                 {
-                    await CaptionRows.IndexAllAsync(run.Transaction.Connection, run.Video.Id, ct);
-                    if (run.Video.Version == 0 || task.Edit == EditKind.Replace)
-                    {
-                        await CaptionJobs.SourcePublishedAsync(run.Transaction, run.Video, ct);
-                    }
+                    await CaptionVersions.FollowAsync(run.Transaction, run.Video, ct);
                 }
 
                 await run.Transaction.MoveAsync(run.Job, run.Video, JobTrigger.LastTaskDone, null, ct);

@@ -1,3 +1,4 @@
+using Lifecycle.Store.Captions;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Transitions;
@@ -146,6 +147,7 @@ public sealed partial class VideoStore
         {
             case VideoState.Ready:
                 await transaction.MoveAsync(video, VideoTrigger.Restored, null, ct);
+                await CaptionJobs.RestoredAsync(transaction, video, ct);
                 break;
             case VideoState.Failed:
                 await transaction.MoveAsync(video, VideoTrigger.RestoredFailed, await FailureAsync(connection, videoId, ct), ct);

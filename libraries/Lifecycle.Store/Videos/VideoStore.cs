@@ -163,7 +163,13 @@ public sealed partial class VideoStore(LifecycleDatabase database)
     /// <summary>Lists the replaced versions that their viewers can still play.</summary>
     public async Task<IReadOnlyList<KeptVersion>> KeptAsync(Guid videoId, CancellationToken ct) =>
         await database.Source.ListAsync(
-            $"select p.catalogue::text, {ServedRange.Columns} from video_versions p where p.video_id = $1 and p.played_until is not null",
+            // The range places captions. Their times are those of the served file, so a version of another file gets the served range.
+            $"""
+            select k.catalogue::text, {ServedRange.Columns} from video_versions k join videos v on v.id = k.video_id
+            join video_versions p on p.video_id = v.id
+                and p.version = case when k.source_key is distinct from v.source_key then v.version else k.version end
+            where k.video_id = $1 and k.played_until is not null
+            """,
             [videoId],
             row => new KeptVersion(row.GetString(0), ServedRange.Read(row, 1)),
             ct

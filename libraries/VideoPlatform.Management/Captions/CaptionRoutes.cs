@@ -135,6 +135,13 @@ internal static class CaptionRoutes
                     return Problems.InvalidField.ToResult($"label must be one line of at most {CaptionTrack.MaxLabelChars} characters.");
                 }
 
+                var isSmall = request.ContentLength <= CaptionUploads.SmallBytes;
+                using var place = isSmall ? null : uploads.TryEnter($"{track.Caller.UserId}");
+                if (!isSmall && place is null)
+                {
+                    return Problems.TooManyRequests.ToResult();
+                }
+
                 var (cues, refusal) = await uploads.ReadAsync(request, language, ct);
                 if (refusal is not null)
                 {

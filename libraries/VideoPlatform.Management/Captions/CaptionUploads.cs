@@ -2,12 +2,16 @@ using Lifecycle.Contracts.Captions;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Net.Http.Headers;
 using VideoPlatform.Captions;
+using VideoPlatform.Management.Limiting;
 
 namespace VideoPlatform.Management.Captions;
 
 /// <summary>Reads the caption file of a request. Few are parsed at a time, because that takes many times a file's size in memory.</summary>
-internal sealed class CaptionUploads : IDisposable
+internal sealed class CaptionUploads() : ConcurrencyLimit(16), IDisposable
 {
+    /// <summary>Only larger bodies take a place, so that a script can send all tracks of a course together.</summary>
+    public const int SmallBytes = 256 << 10;
+
     private readonly SemaphoreSlim _parsing = new(2);
 
     public void Dispose() => _parsing.Dispose();

@@ -56,6 +56,7 @@ public sealed partial class CaptionTests
 
     /// <summary>With more tracks than a search samples, the rare word takes the index and the frequent one does not.</summary>
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Pages_have_each_video_once_in_every_order()
     {
         List<string> names = [];

@@ -1,6 +1,5 @@
 using System.Text;
 using Lifecycle.Contracts.Jobs;
-using Lifecycle.Contracts.Tasks;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Usage;
 using Lifecycle.Store.Videos;
@@ -125,13 +124,32 @@ public sealed partial class CaptionTests(AllApis apis) : IClassFixture<AllApis>,
     }
 
     [Fact]
+    public async Task A_new_file_brings_back_neither_trimmed_words_nor_those_of_the_old_file()
+    {
+        await PutAsync("secret", "middle");
+        using var german = await _owner.PutAsync($"{Captions}/de", new StringContent(Srt("alt", "alt")), Ct);
+        Assert.Equal(1, await _store.ExecuteAsync("update captions set origin = 'embedded' where language = 'de'"));
+        await PublishAsync(6);
+        await _owner.ExpectAsync($"PUT videos/{_video}/trim", new { start = 2, end = 4 }, "202");
+        await PublishAsync(2);
+        await _owner.ExpectAsync($"DELETE videos/{_video}/trim", null, "202");
+        await _store.ExecuteAsync("update jobs set source_key = 'another file' where state = 'queued'");
+        await PublishAsync(6);
+        Assert.Empty(await FindAsync("secret or alt"));
+        Assert.Equal(["a@0"], await FindAsync("middle"));
+        Assert.Equal(2, (await _store.Get<VideoStore>().KeptAsync(_video, Ct)).Count);
+    }
+
+    [Fact]
     public async Task Captions_last_as_long_as_their_video_can_be_restored()
     {
         await PutAsync("kept");
+        await PublishAsync(6, ""","subtitles":{}""");
         await _owner.DeleteAsync($"/api/v1/videos/{_video}", Ct);
         Assert.Empty(await FindAsync("kept"));
         await _owner.PostForJsonAsync($"/api/v1/videos/{_video}/restore", null);
         Assert.Equal(["a@0"], await FindAsync("kept"));
+        Assert.Equal(JobKind.Subtitles, (await _store.ClaimAsync()).Job);
 
         await _owner.DeleteAsync($"/api/v1/videos/{_video}", Ct);
         await _store.ExecuteAsync("update restorable_videos set until = now()");
