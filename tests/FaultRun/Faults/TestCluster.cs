@@ -55,7 +55,8 @@ internal sealed class TestCluster(string script)
     /// <summary>Lists objects and multipart uploads from MinIO's volume, because its API lists the uploads only of a known key.</summary>
     public async Task<IReadOnlyList<string>> ListBucketAsync()
     {
-        string[] find = ["find", $"{await VolumeAsync("minio")}/", "-name", "xl.meta", "-printf", @"%P\n"];
+        // MinIO leaves an empty file if it fails to begin an upload on a full disk. It answers an abort with 204, and keeps the file.
+        string[] find = ["find", $"{await VolumeAsync("minio")}/", "-name", "xl.meta", "!", "-empty", "-printf", @"%P\n"];
         (int Code, string Output, string Errors) found = (0, "", "");
         await Wait.ForAsync("a listing during which no folder vanishes", async () => (found = await Command.TryAsync(find)).Code == 0);
         return
