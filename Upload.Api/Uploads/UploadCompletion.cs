@@ -55,6 +55,11 @@ internal sealed partial class UploadCompletion(
         return await WaitAsync(session.Id, ct);
     }
 
+    /// <summary>A tus client takes an offset at the file's end to mean that the video exists, so none is reported before then.</summary>
+    /// <returns>The refusal, or <see langword="null"/> if the session's offset can be reported.</returns>
+    public async Task<ProblemResult?> WaitIfCompletingAsync(UploadSession session, CancellationToken ct) =>
+        session.State == VideoState.Completing ? await WaitAsync(session.Id, ct) : null;
+
     /// <summary>Waits until another request or recovery has completed the upload.</summary>
     /// <returns>The refusal, or <see langword="null"/> if the video is complete.</returns>
     public async Task<ProblemResult?> WaitAsync(Guid sessionId, CancellationToken ct)

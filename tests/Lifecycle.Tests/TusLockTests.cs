@@ -125,6 +125,28 @@ public sealed class TusLockTests(SharedStore shared) : TwoReplicaTests(shared)
         Array.ForEach(answers, answer => answer.Dispose());
     }
 
+    [Fact]
+    public async Task No_response_reports_the_last_byte_before_the_video_exists()
+    {
+        var path = await Client.CreateAsync(10);
+        var held = (await Locks.AcquireAsync(IdOf(path), Ct))!.Value;
+        var session = (await Store.Get<UploadSessions>().FindAsync(IdOf(path), Ct))!;
+        Assert.True(await Locks.CommitLastAsync(session, held, TimeSpan.FromHours(1), Ct));
+        Task<HttpResponseMessage>[] requests =
+        [
+            Other.TusAsync("HEAD", path, null),
+            Other.PatchAsync(path, 0, new byte[10]),
+            Other.PatchAsync(path, 10, Array.Empty<byte>()),
+        ];
+        await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, Ct);
+        Assert.DoesNotContain(requests, request => request.IsCompleted);
+        await Store.Get<UploadStore>().VerifiedAsync(session.VideoId, Ct);
+        var responses = await Task.WhenAll(requests);
+        Assert.Equal([200, 409, 204], responses.Select(response => (int)response.StatusCode));
+        Assert.All(responses, response => Assert.Equal("10", response.Header("Upload-Offset")));
+        Array.ForEach(responses, response => response.Dispose());
+    }
+
     private static Guid IdOf(string path) => Guid.Parse(path["/files/".Length..]);
 
     /// <summary>Expects 423, or a connection that was closed while the client was still sending.</summary>

@@ -50,6 +50,11 @@ internal sealed class TusAppending(UploadSessions sessions, TusLocks locks, TusS
             return Problems.UnknownUpload.ToResult();
         }
 
+        if (await stores.Completion.WaitIfCompletingAsync(now, ct) is { } unfinished)
+        {
+            return unfinished;
+        }
+
         if (offset != now.Received)
         {
             context.Response.Headers[TusHeaders.UploadOffset] = now.Received.ToString();
@@ -80,6 +85,11 @@ internal sealed class TusAppending(UploadSessions sessions, TusLocks locks, TusS
         await using var held = place is null ? null : await locks.AcquireAsync(session.Id, ct);
         // A retry of this request can have found the upload and sent more while this one waited.
         var now = held is null ? null : await sessions.FindAsync(session.Id, ct);
+        if (now is not null && await stores.Completion.WaitIfCompletingAsync(now, ct) is { } unfinished)
+        {
+            return unfinished;
+        }
+
         var written = now is { IsOpen: true, Received: 0 }
             ? await AppendAsync(context, now, held, checksum)
             : new(now?.Received ?? 0, null);

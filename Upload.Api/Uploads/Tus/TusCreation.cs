@@ -5,7 +5,12 @@ using Upload.Api.Uploads.Tokens;
 namespace Upload.Api.Uploads.Tus;
 
 /// <summary>Handles POST to <c>/files</c>.</summary>
-internal sealed class TusCreation(SessionOpening opening, TusAppending appending, TusConcatenation concatenation)
+internal sealed class TusCreation(
+    SessionOpening opening,
+    TusAppending appending,
+    TusConcatenation concatenation,
+    UploadCompletion completion
+)
 {
     public async Task<IResult> CreateAsync(HttpContext context, Uploader uploader, CancellationToken ct)
     {
@@ -94,6 +99,11 @@ internal sealed class TusCreation(SessionOpening opening, TusAppending appending
             new(uploader.OwnerId, kind, fileName, bytes, fields, metadata, pieces is null ? null : "partial", Token: uploader.Token),
             ct
         );
+        if (opened.Session is { } found && await completion.WaitIfCompletingAsync(found, ct) is { } unfinished)
+        {
+            return unfinished;
+        }
+
         // The body has the file's first bytes, which a continued upload may have already. The answer says where to go on.
         return opened is { Session: { } session, IsContinued: false } && hasBody
             ? await appending.AppendFirstAsync(context, uploader, session, checksum, ct)

@@ -154,6 +154,7 @@ public static class TusRoutes
         UploadSessions sessions,
         TusLocks locks,
         TusAppending appending,
+        UploadCompletion completion,
         UploadRemoval removal,
         IOptions<UploadOptions> options,
         CancellationToken ct
@@ -175,13 +176,19 @@ public static class TusRoutes
 
         return MethodOf(context.Request) switch
         {
-            "HEAD" => await HeadAsync(context.Response, session, locks, ct),
+            "HEAD" => await HeadAsync(context.Response, session, locks, completion, ct),
             "DELETE" => await TerminateAsync(session, sessions, locks, removal, ct),
             _ => await appending.PatchAsync(context, uploader, session, ct),
         };
     }
 
-    private static async Task<IResult> HeadAsync(HttpResponse response, UploadSession session, TusLocks locks, CancellationToken ct)
+    private static async Task<IResult> HeadAsync(
+        HttpResponse response,
+        UploadSession session,
+        TusLocks locks,
+        UploadCompletion completion,
+        CancellationToken ct
+    )
     {
         if (await locks.SettleAsync(session, ct) is not var (now, settled))
         {
@@ -191,6 +198,11 @@ public static class TusRoutes
         if (!settled)
         {
             return Problems.UploadLocked.ToResult();
+        }
+
+        if (await completion.WaitIfCompletingAsync(now, ct) is { } unfinished)
+        {
+            return unfinished;
         }
 
         response.Headers.CacheControl = "no-store";
