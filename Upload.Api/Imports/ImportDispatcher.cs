@@ -96,7 +96,11 @@ internal sealed partial class ImportDispatcher(
     {
         var isOutage = Outages.IsOutage(failure);
         var delay = TimeSpan.FromSeconds(options.Value.RetrySeconds);
-        if (!isOutage && failure is not (ImportException or BodyException or StorageQuotaException or OperationCanceledException))
+        if (
+            !isOutage
+            && failure
+                is not (ImportException or BodyException or StorageQuotaException or QuotaExceededException or OperationCanceledException)
+        )
         {
             Log.Broke(logger, failure, import.Id);
             return leases.RetryAsync(import, "The file could not be stored.", delay, ct);
@@ -106,7 +110,7 @@ internal sealed partial class ImportDispatcher(
         return failure switch
         {
             ImportException { IsPermanent: false } => leases.RetryAsync(import, failure.Message, delay, ct),
-            ImportException or StorageQuotaException => leases.FailAsync(import, failure.Message, ct),
+            ImportException or StorageQuotaException or QuotaExceededException => leases.FailAsync(import, failure.Message, ct),
             BodyException => leases.FailAsync(import, $"{failure.Message} Use the address of the video file itself.", ct),
             _ => leases.ReleaseAsync(import, isOutage ? _afterOutage : TimeSpan.Zero, ct),
         };

@@ -101,11 +101,7 @@ internal sealed class ImportTransfer(
             await file.OpenAsync(url, 0, null, ct);
         }
 
-        if (file.TotalBytes is > 0 and var total)
-        {
-            await ReserveAsync(import, total, ct);
-        }
-
+        await ReserveAsync(import, Math.Max(1, file.TotalBytes ?? 0), ct);
         var copy = file.IsWhole
             ? new(await objects.BeginUploadAsync(key, ct), limits.Value.PartBytes(file.TotalBytes), file.Validator, file.TotalBytes)
             : earlier! with

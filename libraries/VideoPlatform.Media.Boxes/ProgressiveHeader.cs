@@ -79,7 +79,7 @@ internal static class ProgressiveHeader
                     break;
                 case "mdhd":
                     file.Write([.. Box.Fields(Version1, 0, 0, 0, 0, (uint)track.Init.Timescale), .. Wide(track.Duration)]);
-                    file.Write(box.Body.Span[^4..]); // the language
+                    file.Write(Box.Fields(track.Language.Aggregate(0u, (packed, letter) => (packed << 5) | (letter & 31u)) << 16));
                     break;
                 case "hdlr" when track.Label is { } label:
                     file.Write([.. box.Body.Span[..24], .. Encoding.UTF8.GetBytes(label), 0]);

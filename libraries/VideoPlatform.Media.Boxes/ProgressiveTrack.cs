@@ -22,6 +22,9 @@ internal sealed class ProgressiveTrack(TrackInit init, long start)
     /// <summary>The name in a player's menu.</summary>
     public string? Label { get; init; }
 
+    /// <summary>Three lower-case letters (ISO 639-2).</summary>
+    public string Language { get; init; } = "und";
+
     /// <summary>The bytes of a segment that are certain to contain its moof.</summary>
     public static int HeadBytes(int samples) => 256 + (16 * samples);
 

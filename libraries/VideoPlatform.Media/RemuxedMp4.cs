@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Lifecycle.Contracts.Captions;
 using Lifecycle.Contracts.Media;
 using VideoPlatform.Media.Boxes;
 
@@ -30,6 +31,7 @@ public sealed record RemuxedMp4(byte[] Header, IReadOnlyList<RemuxedChunk> Chunk
             )
             {
                 Label = (track as AudioRendition)?.Label,
+                Language = CodeOf((track as AudioRendition)?.Language.Split('-')[0]),
             })
         );
         var interleaved =
@@ -59,4 +61,7 @@ public sealed record RemuxedMp4(byte[] Header, IReadOnlyList<RemuxedChunk> Chunk
         tag.AppendData(header);
         return new(header, chunks, Convert.ToHexStringLower(tag.GetHashAndReset().AsSpan(0, 16)));
     }
+
+    private static string CodeOf(string? language) =>
+        language is { Length: 3 } ? language : LanguageTags.Known.FirstOrDefault(known => known.Value.Tag == language).Key ?? "und";
 }

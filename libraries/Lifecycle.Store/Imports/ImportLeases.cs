@@ -11,7 +11,7 @@ public sealed record ImportCopy(string S3UploadId, int PartBytes, string? Valida
 public sealed record ClaimedImport(Guid Id, Guid OwnerId, Guid VideoId, long Token, byte[] Url, ImportCopy? Copy);
 
 /// <summary>Hands imports to replicas, one attempt at a time.</summary>
-public sealed class ImportLeases(LifecycleDatabase database, IOptions<LeaseOptions> leases)
+public sealed class ImportLeases(LifecycleDatabase database, Quotas quotas, IOptions<LeaseOptions> leases)
 {
     /// <summary>In a row without progress.</summary>
     public const int MaxAttempts = 6;
@@ -96,9 +96,15 @@ public sealed class ImportLeases(LifecycleDatabase database, IOptions<LeaseOptio
 
     /// <summary>Lets this many bytes count towards quotas and the storage budget before they are stored.</summary>
     /// <exception cref="StorageQuotaException">The account has no room.</exception>
+    /// <exception cref="QuotaExceededException">The day's bytes were used up while the import was queued.</exception>
     public async Task ReserveAsync(ClaimedImport import, long bytes, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
+        if (await transaction.Connection.ScalarAsync<bool>("select source_bytes is null from videos where id = $1", [import.VideoId], ct))
+        {
+            await quotas.AdmitAsync(transaction, import.OwnerId, isVideo: false, ct);
+        }
+
         await transaction.Connection.ExecuteAsync(
             "update videos set source_bytes = $3 where id = $1 and upload_token = $2",
             [import.VideoId, import.Token, bytes],

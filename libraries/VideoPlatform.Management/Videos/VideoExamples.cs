@@ -12,7 +12,7 @@ public static class VideoExamples
 
     private const string Facts = $$"""
         {{PublicFacts}},"filename":"video.mp4","size":1234567,"codec":"h264","bitrate":81963,
-        "metadata":{"course":12},"visibility":"unlisted","warnings":[],"downloads":[]
+        "metadata":{"course":12},"visibility":"unlisted","warnings":[],"allow_download":false,"downloads":[]
         """;
 
     /// <summary>What everyone can see of an unlisted video.</summary>

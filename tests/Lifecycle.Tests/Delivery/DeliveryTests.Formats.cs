@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Tests.Access;
 using Media.Tests;
+using VideoPlatform.Media.Boxes;
 
 namespace Lifecycle.Tests.Delivery;
 
@@ -13,6 +14,10 @@ public sealed partial class DeliveryTests
         var (dash, mp4) = await CompareAsync(await _lecture.Value);
 
         Assert.Equal(["en", "de"], (await Tool.ProbeAsync(dash, "a", "stream_tags=language")).Distinct());
+        Assert.Equal(
+            "1\n00:00:00,000 --> 00:00:01,500\nHello",
+            (await Tool.CheckedAsync("ffmpeg", "-v", "error", "-i", dash, "-f", "srt", "-")).Trim()
+        );
         Assert.Equal(["1,eng", "0,deu"], await Tool.ProbeAsync(mp4, "a", "stream_disposition=default:stream_tags=language"));
         Assert.Equal(["6.000000,60"], await Tool.ProbeAsync(mp4, "v", "stream=duration,nb_frames"));
         Assert.Equal(["4.000000"], await Tool.ProbeAsync(["-read_intervals", "5%+#1", "-i", mp4], "v:0", "packet=pts_time"));
@@ -29,6 +34,26 @@ public sealed partial class DeliveryTests
     [InlineData("one-frame")]
     public async Task DASH_and_the_MP4_have_the_same_packets_for_every_kind_of_source(string source) =>
         await CompareAsync(await Pipeline.OfAsync(source));
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task An_MP4_can_have_samples_beyond_4_GiB_and_a_track_that_begins_late()
+    {
+        const long Hole = 5L << 30;
+        var rendition = (await _lecture.Value).Catalogue.Video[0];
+        ProgressiveTrack track = new(TrackInit.Parse(await File.ReadAllBytesAsync(rendition.Init.Key, Ct)), rendition.Segments[1].Start);
+        var segment = await File.ReadAllBytesAsync(rendition.Segments[1].Object.Key, Ct);
+        var (start, length) = track.Add(segment, Hole);
+        var path = await Sources.WriteAsync(ProgressiveHeader.Write([track], Hole + length), "mp4");
+        await using (var sparse = File.OpenWrite(path))
+        {
+            sparse.Seek(Hole, SeekOrigin.End);
+            await sparse.WriteAsync(segment.AsMemory((int)start), Ct);
+        }
+
+        Assert.Equal(["2.000000,20"], await Tool.ProbeAsync(["-count_frames", "-i", path], "v", "stream=start_time,nb_read_frames"));
+        File.Delete(path);
+    }
 
     [Fact]
     public async Task A_token_opens_DASH_only_for_its_renditions()
@@ -54,6 +79,12 @@ public sealed partial class DeliveryTests
     private async Task<(string Dash, string Mp4)> CompareAsync(Published media)
     {
         var id = await PublishAsync("private", media, version: 2);
+        using var captions = await _owner.Http.PutAsync(
+            $"/api/v1/videos/{id}/captions/en",
+            new StringContent("WEBVTT\n\n00:00.000 --> 00:01.500\nHello\n"),
+            Ct
+        );
+        captions.EnsureSuccessStatusCode();
         var query = $"?token={await TokenAsync(id, new { download = true })}";
         var (dash, mp4) = (
             $"{_streaming}stream/{id}/manifest.mpd{query}",
@@ -71,7 +102,7 @@ public sealed partial class DeliveryTests
 
         await Tool.CheckedAsync(
             "ffmpeg",
-            ["-v", "error", "-i", dash, "-i", mp4, .. "-map 0 -map 1 -enc_time_base 1/90000 -f null -".Split(' ')]
+            ["-v", "error", "-i", dash, "-i", mp4, .. "-map 0 -map 1 -sn -enc_time_base 1/90000 -f null -".Split(' ')]
         );
         return (dash, mp4);
 

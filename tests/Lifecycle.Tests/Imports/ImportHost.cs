@@ -13,6 +13,7 @@ public sealed class ImportHost(Servers servers) : IAsyncLifetime
         ("Imports:MaxConcurrent", "2"),
         ("Imports:MaxOpen", "2"),
         ("Imports:RetrySeconds", "0"),
+        ("quota:dailyBytes", "100000"),
         ("Uploads:MaxBytes", $"{MaxBytes}"),
     ];
 

@@ -128,6 +128,22 @@ public sealed partial class ImportTests(ImportHost shared, Servers servers) : IC
     }
 
     [Fact]
+    public async Task Imports_that_were_queued_together_stop_at_the_daily_bytes()
+    {
+        TaskCompletionSource queued = new();
+        await using FileServer server = new(async request =>
+        {
+            await queued.Task.WaitAsync(request.Stop);
+            await request.SendAsync("200 OK", FileOf(100_000, 5));
+        });
+        var (first, second) = (await BeginAsync(server.Url()), await BeginAsync(server.Url()));
+        queued.SetResult();
+
+        await EndedAsync(first, "completed");
+        Assert.Equal("The daily quota of 100000 bytes is used up.", (await EndedAsync(second, "failed")).Field("reason"));
+    }
+
+    [Fact]
     public async Task A_running_import_shows_its_progress_and_a_cancellation_or_suspension_leaves_nothing()
     {
         await using FileServer server = new(async request =>
