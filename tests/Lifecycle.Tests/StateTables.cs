@@ -38,7 +38,7 @@ public sealed class StateTables(SharedStore shared) : IClassFixture<SharedStore>
                 );
                 var moved = expected != state;
                 Assert.Equal(moved ? 1L : 0L, await _store.ScalarAsync<long>("select count(*) from video_history where video_id = $1", id));
-                var published = moved && (VideoLifecycle.IsVisible(expected) || expected == VideoState.Deleted);
+                var published = moved && (VideoLifecycle.IsVisible(expected) || trigger == VideoTrigger.Deleted);
                 Assert.Equal(
                     published ? 1L : 0L,
                     await _store.ScalarAsync<long>(

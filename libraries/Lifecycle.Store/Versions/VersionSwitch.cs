@@ -33,6 +33,15 @@ internal static class VersionSwitch
             ct
         );
 
+        await connection.ExecuteAsync(
+            """
+            update videos v set ready_at = p.created_at from video_versions p
+            where v.id = $1 and v.ready_at is null and p.video_id = $1 and p.version = $2
+            """,
+            [video.Id, video.Version],
+            ct
+        );
+
         // A title that comes from the file's name must not change with the file.
         var title = await connection.FirstAsync(
             $"select v.file_name, {OwnerFields.Columns} from videos v where v.id = $1",

@@ -88,7 +88,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
     internal const string Columns = $"""
         v.id, v.owner_id, v.file_name, v.source_bytes, v.state, v.failure_category, v.failure_reason,
             coalesce(p.media, v.probe)::text, v.created_at, v.updated_at, {EdgeCopies.StateSql},
-            {OwnerFields.Columns}, p.created_at, {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql},
+            {OwnerFields.Columns}, coalesce(v.ready_at, p.created_at), {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql},
         v.takedown_reason, v.taken_down_at,
         v.version, {ServedRange.Columns}, v.source_key, v.poster::text, v.allows_download, {CaptionRows.TracksSql}
         """;

@@ -137,6 +137,7 @@ public sealed class VersionTests(Studio studio, Servers servers) : IClassFixture
     public async Task The_last_edit_counts_and_each_can_be_undone()
     {
         var video = await studio.ReadyAsync();
+        var readyAt = $"{(await studio.CallAsync(video, "GET", 200)).GetProperty("ready_at")}";
         foreach (var start in (int[])[1, 2, 2])
         {
             await studio.CallAsync(video, "PUT /trim", 202, new { start, end = 99 });
@@ -154,6 +155,7 @@ public sealed class VersionTests(Studio studio, Servers servers) : IClassFixture
         Assert.Equal(SourceRange.Whole, (await studio.PublishAsync()).Range);
         await studio.CallAsync(video, "DELETE /versions/4", 200);
         Assert.Equal("v1 v3 v5 v6 source", await studio.SweepAsync(video));
+        Assert.Equal(readyAt, $"{(await studio.CallAsync(video, "GET", 200)).GetProperty("ready_at")}");
     }
 
     [Fact]

@@ -65,6 +65,10 @@ public sealed class EditingTests(Platform platform)
         Assert.Empty(await viewer.Page.EvaluateAsync<string[]>("() => viewer.errors"));
         Assert.Equal(20, await viewer.Page.EvaluateAsync<double>("() => viewer.video.currentTime"), 0.2);
         Assert.Contains("v1-360p-00003.m4s", await viewer.Page.EvaluateAsync<string[]>("() => viewer.loaded"));
+        var first = page.Locator(".versions [data-key='1']");
+        await owner.PressAsync(first.GetByRole(AriaRole.Button, new() { Name = "Remove now" }));
+        await owner.ConfirmAsync();
+        await first.WaitForAsync(new() { State = WaitForSelectorState.Detached });
         Assert.Empty(owner.Errors);
     }
 
