@@ -14,10 +14,9 @@ public sealed partial class DeliveryTests
         var (dash, mp4) = await CompareAsync(await _lecture.Value);
 
         Assert.Equal(["en", "de"], (await Tool.ProbeAsync(dash, "a", "stream_tags=language")).Distinct());
-        Assert.Equal(
-            "1\n00:00:00,000 --> 00:00:01,500\nHello",
-            (await Tool.CheckedAsync("ffmpeg", "-v", "error", "-i", dash, "-f", "srt", "-")).Trim()
-        );
+        // ffmpeg 9 can read a text track twice, however the manifest addresses it.
+        var cues = (await Tool.CheckedAsync("ffmpeg", "-v", "error", "-i", dash, "-f", "webvtt", "-")).Trim().Split("\n\n");
+        Assert.Equal(["WEBVTT", "00:00.000 --> 00:01.500\nHello"], cues.Distinct());
         Assert.Equal(["1,eng", "0,deu"], await Tool.ProbeAsync(mp4, "a", "stream_disposition=default:stream_tags=language"));
         Assert.Equal(["6.000000,60"], await Tool.ProbeAsync(mp4, "v", "stream=duration,nb_frames"));
         Assert.Equal(["4.000000"], await Tool.ProbeAsync(["-read_intervals", "5%+#1", "-i", mp4], "v:0", "packet=pts_time"));
