@@ -1,7 +1,10 @@
+using System.Runtime.InteropServices;
+
 namespace Lifecycle.Contracts.Media;
 
 /// <summary>The part of its source that a version shows. Source time is the position in the untrimmed video, in seconds.</summary>
 /// <param name="End">Exclusive, or <see langword="null"/> for the end of the source.</param>
+[StructLayout(LayoutKind.Auto)]
 public readonly record struct SourceRange(double Start, double? End)
 {
     public static SourceRange Whole => default;

@@ -54,7 +54,7 @@ internal sealed class ImportConnection(Stream inner) : ForwardOnlyReadStream
         using var within = ct.Within(_closesWithin);
         try
         {
-            await ReadAtLeastAsync(new byte[ToleratedBytes + 1], ToleratedBytes + 1, throwOnEndOfStream: false, within.Token);
+            _ = await ReadAtLeastAsync(new byte[ToleratedBytes + 1], ToleratedBytes + 1, throwOnEndOfStream: false, within.Token);
         }
         catch (Exception exception) when (exception is IOException or OperationCanceledException or ObjectDisposedException)
         {
