@@ -41,7 +41,7 @@ public sealed class WorkerCrashes(Platform platform)
         }
 
         await new CrashChecks(platform).CheckAsync(source, videos);
-        // Both workers can be dead at once. The wait then includes the start of a process, which has no bound.
+        // Both workers can be dead together. The wait then includes the start of a process, which has no bound.
         Assert.InRange((await RepeatDelaysAsync(videos)).Count, points.Length - 2, int.MaxValue);
         await platform.HealthyAsync();
     }
