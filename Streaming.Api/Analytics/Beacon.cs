@@ -13,10 +13,10 @@ namespace Streaming.Api.Analytics;
 /// <param name="Version">As in the segments' addresses. Default: the served one.</param>
 public sealed record Beacon(
     int? StartupMs = null,
-    bool Embedded = false,
-    int WatchedMs = 0,
-    int Rebuffers = 0,
-    int RebufferMs = 0,
+    bool? Embedded = null,
+    int? WatchedMs = null,
+    int? Rebuffers = null,
+    int? RebufferMs = null,
     IReadOnlyList<int>? Parts = null,
     int? Version = null
 )
@@ -30,9 +30,9 @@ public sealed record Beacon(
         this
             is {
                 StartupMs: null or (>= 0 and <= MaxMs),
-                WatchedMs: >= 0 and <= MaxMs,
-                RebufferMs: >= 0 and <= MaxMs,
-                Rebuffers: >= 0 and <= MaxRebuffers,
+                WatchedMs: null or (>= 0 and <= MaxMs),
+                RebufferMs: null or (>= 0 and <= MaxMs),
+                Rebuffers: null or (>= 0 and <= MaxRebuffers),
                 Version: null or > 0
             }
         && (Parts ?? []).All(part => part is >= 0 and < ViewingCounts.PartCount);
@@ -45,12 +45,12 @@ public sealed record Beacon(
             counts.Startups[found < 0 ? ~found : found]++;
             counts.StartupMs += startup;
             counts.Views++;
-            counts.EmbeddedViews += Embedded ? 1 : 0;
+            counts.EmbeddedViews += Embedded == true ? 1 : 0;
         }
 
-        counts.WatchedMs += WatchedMs;
-        counts.Rebuffers += Rebuffers;
-        counts.RebufferMs += RebufferMs;
+        counts.WatchedMs += WatchedMs ?? 0;
+        counts.Rebuffers += Rebuffers ?? 0;
+        counts.RebufferMs += RebufferMs ?? 0;
         foreach (var part in (Parts ?? []).Distinct())
         {
             counts.Parts[part]++;
