@@ -219,6 +219,7 @@ public sealed class VersionTests(Studio studio, Servers servers) : IClassFixture
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_backup_has_the_new_file_and_the_poster_and_a_repair_keeps_the_trim()
     {
         var video = await studio.ReadyAsync();
