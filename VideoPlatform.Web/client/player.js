@@ -4,6 +4,7 @@ import 'media-chrome';
 import 'media-chrome/menu';
 import { beacon } from './player/beacon.ts';
 import { chapters } from './player/chapters.ts';
+import { cues } from './player/cues.ts';
 import { failures } from './player/failures.js';
 import { keys } from './player/keys.js';
 import { moments } from './player/moments.ts';
@@ -33,6 +34,7 @@ function prepare(player) {
   moments(player, video);
   next(player, video);
   quality(player, video);
+  cues(player, video);
   beacon(player, video);
   if (video.autoplay) startsAlone(video, () => show('muted'));
 

@@ -106,6 +106,9 @@ export function start(root: HTMLElement): void {
     );
   }
   for (const type of ['timeupdate', 'seeking']) document.addEventListener(type, follow, { capture: true });
+  list.onclick = () => {
+    movedAt = -stayFor;
+  };
   search.oninput = filter;
   search.onkeydown = event => {
     if (event.key === 'Enter') shown[0]?.button.click();
