@@ -22,6 +22,7 @@ export function start() {
 function prepare(player) {
   player.dataset.started = '';
   player.setAttribute('aria-label', player.dataset.title);
+  player.querySelector('media-captions-button').role = 'switch'; // media-chrome gives it aria-checked, which a button must not have
   const video = player.querySelector('hls-video');
   const isLive = player.dataset.live !== undefined;
   const show = hints(player.querySelector('.hint'));

@@ -70,7 +70,7 @@ export function keys(player, video, hint, toggleStatistics) {
     if (!does || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || target.closest(ownKeys)) return;
     const isInside = player.contains(target);
     if (!isInside && (player.dataset.keys !== 'page' || !isEverywhere.checked || document.querySelector('dialog[open]'))) return;
-    if (key === ' ' && target.closest('a, button, summary, [role=button]')) {
+    if (key === ' ' && target.closest('a, button, summary, [role=button], [role=switch]')) {
       if (target.localName.startsWith('media-')) event.preventDefault(); // presses the control, and must not scroll
       return;
     }
