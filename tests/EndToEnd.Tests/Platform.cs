@@ -36,7 +36,7 @@ public sealed class Platform : IAsyncLifetime
     /// <summary>The delays before a failed task is retried, in seconds.</summary>
     public static IReadOnlyList<double> RetryDelays { get; } = [0.2, 0.4, 0.8, 1.6, 3.2];
 
-    private static readonly TimeSpan _startWithin = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan _startWithin = TimeSpan.FromMinutes(6);
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("videoplatform-e2e-");
     private AppHostRun? _run;

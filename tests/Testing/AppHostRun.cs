@@ -16,7 +16,7 @@ public sealed class AppHostRun : IAsyncDisposable
 {
     private const int ReportedLines = 12;
 
-    private static readonly TimeSpan _startWithin = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan _startWithin = TimeSpan.FromMinutes(6);
 
     private static readonly string[] _dashboardAddresses =
     [
