@@ -9,6 +9,7 @@ namespace Lifecycle.Tests.Delivery;
 public sealed partial class DeliveryTests
 {
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Ffmpeg_reads_the_same_packets_from_DASH_and_the_MP4_of_a_private_video_and_seeks_in_both()
     {
         var (dash, mp4) = await CompareAsync(await _lecture.Value);

@@ -15,10 +15,10 @@ public sealed partial class ImportTests
 
     [Theory]
     [InlineData(Tagged, Tagged, true, "0 8", "\"one\"")]
-    [InlineData(Tagged, "ETag: \"two\"", false, "0 8", "\"one\"")]
+    [InlineData(Tagged, "ETag: \"two\"", false, "0 8", "\"one\"", Traits = ["Category", "Long"])]
     [InlineData(Tagged, "ETag: \"two\"", true, "0 8 0", "\"one\"")] // the server ignores If-Range
-    [InlineData(Dated, Dated, true, "0 8", Changed)]
-    [InlineData("ETag: W/\"one\"", "ETag: W/\"one\"", true, "0 0", null)]
+    [InlineData(Dated, Dated, true, "0 8", Changed, Traits = ["Category", "Long"])]
+    [InlineData("ETag: W/\"one\"", "ETag: W/\"one\"", true, "0 0", null, Traits = ["Category", "Long"])]
     public async Task A_broken_transfer_continues_only_if_the_file_is_unchanged(
         string before,
         string after,
