@@ -84,7 +84,7 @@ public sealed class TurnTests(Servers servers) : IAsyncLifetime
         Assert.Equal(HeartbeatResponse.Continue, await queue.RenewAsync(older, 0, Ct)); // an owner with a running task has to wait
 
         // The next new owner stops the older run. A task is stopped only once.
-        await _store.Get<TaskOutcomes>().CompleteJobAsync(few, Ct);
+        await _store.Get<TaskOutcomes>().CompleteFinalAsync(few, new("{}", "{}", "{}"), Ct);
         await RunAsync(null, seconds: 1);
         var again = await _store.ClaimAsync("worker-1");
         Assert.Equal(newer.TaskId, again.TaskId);

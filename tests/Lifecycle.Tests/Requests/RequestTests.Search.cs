@@ -106,7 +106,7 @@ public sealed partial class RequestTests
         var shown = await visitor.GetAsync($"/api/v1/public/videos/{Pick(other, "id")}", Ct);
         Assert.Equal(("4", "False {} [] []"), (Pick(page, "total"), Pick(other, "owned metadata warnings downloads")));
         Assert.Equal(
-            ["updated_at", "metadata", "visibility", "warnings", "downloads", "highlight", "owned"],
+            ["updated_at", "metadata", "visibility", "allow_download", "warnings", "downloads", "highlight", "owned"],
             other.EnumerateObject().Select(field => field.Name).Where(name => !shown.TryGetProperty(name, out _))
         );
     }

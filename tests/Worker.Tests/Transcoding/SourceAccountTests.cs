@@ -9,7 +9,8 @@ public sealed class SourceAccountTests(Servers servers)
     [Fact]
     public async Task A_podcast_is_stored_with_its_cover_its_chapters_and_its_warning()
     {
-        var marks = Enumerable.Range(0, 201).Select(i => $"[CHAPTER]\nTIMEBASE=1/200\nSTART={i}\nEND={i + 1}\ntitle=Part {i}\n");
+        // After the MP3 encoder's delay, within which all chapters would begin at 0.
+        var marks = Enumerable.Range(0, 201).Select(i => $"[CHAPTER]\nTIMEBASE=1/200\nSTART={i + 10}\nEND={i + 11}\ntitle=Part {i}\n");
         var chapters = await Sources.WriteAsync(Encoding.UTF8.GetBytes($";FFMETADATA1\n{string.Concat(marks)}"), "txt");
         var inputs = Sources.Inputs(Sources.Sine(2), Sources.Picture("1", 1));
         var source = await Sources.MakeAsync("podcast", "mp3", [.. inputs, "-i", chapters, .. "-map 0 -map 1 -c:v png".Split(' ')]);
