@@ -54,17 +54,17 @@ public sealed class PlaylistTests
             #EXTM3U
             #EXT-X-VERSION:7
             #EXT-X-INDEPENDENT-SEGMENTS
-            #EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID="audio",NAME="English",LANGUAGE="en",DEFAULT=YES,AUTOSELECT=YES,CHANNELS="2",URI="manifest/audio-1"
-            #EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID="audio",NAME="Say 'hi'",LANGUAGE="en",DEFAULT=NO,AUTOSELECT=YES,CHANNELS="2",URI="manifest/audio-2"
+            #EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID="audio",NAME="English",LANGUAGE="en",DEFAULT=YES,AUTOSELECT=YES,CHANNELS="2",URI="manifest/v3-audio-1"
+            #EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID="audio",NAME="Say 'hi'",LANGUAGE="en",DEFAULT=NO,AUTOSELECT=YES,CHANNELS="2",URI="manifest/v3-audio-2"
             #EXT-X-STREAM-INF:BANDWIDTH=2930000,AVERAGE-BANDWIDTH=1528000,CODECS="avc1.64001f,mp4a.40.2",RESOLUTION=1280x720,FRAME-RATE=29.970,AUDIO="audio"
-            manifest/720p
+            manifest/v3-720p
             #EXT-X-STREAM-INF:BANDWIDTH=5130000,AVERAGE-BANDWIDTH=2628000,CODECS="avc1.64001f,mp4a.40.2",RESOLUTION=1920x1080,FRAME-RATE=29.970,AUDIO="audio"
-            manifest/1080p
+            manifest/v3-1080p
             #EXT-X-STREAM-INF:BANDWIDTH=1530000,AVERAGE-BANDWIDTH=828000,CODECS="avc1.64001f,mp4a.40.2",RESOLUTION=854x480,FRAME-RATE=29.970,AUDIO="audio"
-            manifest/480p
-            #EXT-X-I-FRAME-STREAM-INF:BANDWIDTH=1599,AVERAGE-BANDWIDTH=571,CODECS="avc1.64001f",RESOLUTION=1920x1080,URI="manifest/1080p-iframes"
-            #EXT-X-I-FRAME-STREAM-INF:BANDWIDTH=1599,AVERAGE-BANDWIDTH=571,CODECS="avc1.64001f",RESOLUTION=1280x720,URI="manifest/720p-iframes"
-            #EXT-X-I-FRAME-STREAM-INF:BANDWIDTH=1599,AVERAGE-BANDWIDTH=571,CODECS="avc1.64001f",RESOLUTION=854x480,URI="manifest/480p-iframes"
+            manifest/v3-480p
+            #EXT-X-I-FRAME-STREAM-INF:BANDWIDTH=1599,AVERAGE-BANDWIDTH=571,CODECS="avc1.64001f",RESOLUTION=1920x1080,URI="manifest/v3-1080p-iframes"
+            #EXT-X-I-FRAME-STREAM-INF:BANDWIDTH=1599,AVERAGE-BANDWIDTH=571,CODECS="avc1.64001f",RESOLUTION=1280x720,URI="manifest/v3-720p-iframes"
+            #EXT-X-I-FRAME-STREAM-INF:BANDWIDTH=1599,AVERAGE-BANDWIDTH=571,CODECS="avc1.64001f",RESOLUTION=854x480,URI="manifest/v3-480p-iframes"
 
             """,
             HlsWriter.Multivariant(Presentation.Of(_sample))!
@@ -109,8 +109,8 @@ public sealed class PlaylistTests
     public void Addresses_resolve_to_the_routes_of_the_server()
     {
         var manifest = new Uri("http://host/stream/5b0e/manifest");
-        var media = new Uri(manifest, "manifest/720p");
-        Assert.Equal("/stream/5b0e/manifest/720p", media.AbsolutePath);
+        var media = new Uri(manifest, "manifest/v3-720p");
+        Assert.Equal("/stream/5b0e/manifest/v3-720p", media.AbsolutePath);
         Assert.Equal("/stream/5b0e/segment/v3-720p-00000.m4s", new Uri(media, "../segment/v3-720p-00000.m4s").AbsolutePath);
         Assert.NotNull(_sample.Find(new SegmentId(3, "720p", 1)));
         Assert.Null(_sample.Find(new SegmentId(3, "720p", 2)));
@@ -122,7 +122,7 @@ public sealed class PlaylistTests
     {
         var text = HlsWriter.Multivariant(Presentation.Of(_sample with { Video = [], Audio = [_sample.Audio[0]] }))!;
         Assert.EndsWith(
-            "#EXT-X-STREAM-INF:BANDWIDTH=130000,AVERAGE-BANDWIDTH=128000,CODECS=\"mp4a.40.2\"\nmanifest/audio-1\n",
+            "#EXT-X-STREAM-INF:BANDWIDTH=130000,AVERAGE-BANDWIDTH=128000,CODECS=\"mp4a.40.2\"\nmanifest/v3-audio-1\n",
             text,
             StringComparison.Ordinal
         );

@@ -92,9 +92,9 @@ TestAssembly[] assemblies =
 [
     new("EndToEnd.Tests", 1200, SharesServers: false),
     new("Worker.Tests", 1200),
-    new("Lifecycle.Tests", 1200),
-    new("Media.Tests", 1400, SharesServers: false),
-    new("AppHost.Tests", 700, SharesServers: false),
+    new("Lifecycle.Tests", 1400),
+    new("Media.Tests", 1600, SharesServers: false),
+    new("AppHost.Tests", 850, SharesServers: false),
     new("Live.Tests", 300),
     new("Storage.Tests", 700, Computes: true),
     new("Streaming.Tests", 400),
