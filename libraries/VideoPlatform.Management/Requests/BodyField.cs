@@ -48,6 +48,12 @@ internal sealed partial record BodyField(string Name, Type Type, FieldAttribute 
                 : $"a whole number that fits in {(type == typeof(int) ? 32 : 64)} bits";
         }
 
+        if (type == typeof(double))
+        {
+            value = NumberOf(text ?? sent.GetRawText());
+            return value is null ? "a number, such as 12.5" : null;
+        }
+
         if (type == typeof(IReadOnlyList<string>))
         {
             if (text is not null && Rule.Syntax == FieldSyntax.CommaList)

@@ -188,6 +188,7 @@ public sealed class VersionTests(Studio studio, Servers servers) : IClassFixture
             new { },
             new { start = -1 },
             new { start = "NaN" },
+            new { start = "0:01" },
             new { start = 5, end = 5 },
             new { start = 12 },
             new { start = 1, until = 5 },
