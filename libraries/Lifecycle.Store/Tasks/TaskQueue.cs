@@ -55,8 +55,6 @@ public sealed record ClaimedTask(
     /// <summary>Why the job makes a later version of a READY video, or <see langword="null"/> if it does not.</summary>
     public EditKind? Edit { get; init; }
 
-    public bool IsReplacement => Edit == EditKind.Replace;
-
     /// <summary>The encoders of the worker that has claimed it.</summary>
     internal string[] WorkerEncoders { get; init; } = [];
 
