@@ -252,12 +252,23 @@ public sealed record OutputColours(string Matrix, string Primaries, string Trans
 
 /// <param name="Name">The rendition's name in the catalogue: <c>720p</c>.</param>
 /// <param name="Level">H.264 level in x264's notation: <c>4.0</c>.</param>
-public sealed record RenditionPlan(string Name, int Width, int Height, int MaxKbps, string Level, VideoEncoding Encoding);
+public sealed record RenditionPlan(string Name, int Width, int Height, int MaxKbps, string Level, VideoEncoding Encoding)
+{
+    /// <summary>Whether chunks try to copy the source's frames. They can fail, so players get the rendition only when READY.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsCopied { get; init; }
+
+    internal int ShortSide => Math.Min(Width, Height);
+}
 
 /// <param name="Codec">ffmpeg's name of the encoder.</param>
 /// <param name="Crf">The rate factor, on that encoder's scale.</param>
 /// <param name="Bitrate">Average bit rate in bit/s. It replaces the rate factor.</param>
-public sealed record VideoEncoding(string Codec, string PixelFormat, string Preset, double Crf, long? Bitrate = null);
+public sealed record VideoEncoding(string Codec, string PixelFormat, string Preset, double Crf, long? Bitrate = null)
+{
+    /// <summary>x264's parameters that differ from the preset. A plan carries them, because its chunks must agree.</summary>
+    public string? Tuning { get; init; }
+}
 
 /// <param name="Start">Time of the first frame, in ticks from the origin.</param>
 /// <param name="Cut">Source time in microseconds between the previous and the first frame. It separates them in any time base.</param>

@@ -56,13 +56,28 @@ public sealed record MediaSettings
 
     /// <summary>For rungs without their own. Workers of earlier releases encode every rendition this way.</summary>
     internal VideoEncoding DefaultEncoding =>
-        new(VideoCodec, "yuv420p", Preset, EncoderProfile.Codec(VideoCodec).CrfLike(Crf), VideoBitrate);
+        new(VideoCodec, "yuv420p", Preset, EncoderProfile.Codec(VideoCodec).CrfLike(Crf), VideoBitrate) { Tuning = Tuning };
+
+    /// <inheritdoc cref="VideoEncoding.Tuning"/>
+    public string? Tuning { get; init; }
 
     /// <summary>Threads of the decoder and of each encoder. x264 produces other bytes with another number.</summary>
     public int Threads { get; init; } = 1;
 
     /// <summary>Candidate rungs, best first.</summary>
     public IReadOnlyList<LadderRung> Ladder { get; init; } = LadderRung.Default;
+
+    /// <summary>Whether the top rendition has the source's size, up to the highest rung, and caps follow the frame rate.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool FitsLadder { get; init; }
+
+    /// <summary>Whether rungs that add nothing for the source are left out.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool DropsRungs { get; init; }
+
+    /// <summary>Whether H.264 that is fit for streaming becomes the top rendition without encoding.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool CopiesVideo { get; init; }
 
     /// <summary>AAC bit rate for two channels; one channel gets half.</summary>
     public int AudioKbps { get; init; } = 128;
