@@ -4,7 +4,7 @@ namespace VideoPlatform.Media.Boxes;
 
 /// <summary>Describes how the samples of an H.264 track are read (ISO/IEC 14496-15, AVCDecoderConfigurationRecord).</summary>
 /// <param name="LengthBytes">Size of the length before each NAL unit.</param>
-internal readonly record struct AvcConfiguration(int LengthBytes)
+internal readonly record struct AvcConfiguration(int LengthBytes, ReadOnlyMemory<byte> SequenceSet, ReadOnlyMemory<byte> PictureSet)
 {
     private const int Slice = 1;
     private const int IdrSlice = 5;
@@ -18,14 +18,36 @@ internal readonly record struct AvcConfiguration(int LengthBytes)
             throw new InvalidDataException("The track must have exactly one sample entry, of type avc1.");
         }
         var avcC = Box.Find(entry.Body[TrackInit.VisualEntryHeader..], "avcC").Body.Span;
-        if (avcC.Length < 7 || (avcC[5] & 31) != 1)
+        if (avcC.Length < 8 || (avcC[5] & 31) != 1)
         {
             throw new InvalidDataException("The track must have exactly one sequence parameter set.");
         }
         var pictureSets = 8 + BinaryPrimitives.ReadUInt16BigEndian(avcC[6..]);
-        return pictureSets < avcC.Length && avcC[pictureSets] == 1
-            ? new((avcC[4] & 3) + 1)
+        var rest = avcC[Math.Min(avcC.Length, pictureSets + 1)..];
+        return rest.Length > 2 && avcC[pictureSets] == 1 && NalUnits.TryTake(ref rest, 2, out var pictureSet)
+            ? new((avcC[4] & 3) + 1, avcC[8..pictureSets].ToArray(), pictureSet.ToArray())
             : throw new InvalidDataException("The track must have exactly one picture parameter set.");
+    }
+
+    /// <summary>Leaves out everything but the slices: SEI can hold a camera's position, serial number and clock.</summary>
+    /// <exception cref="InvalidDataException">The sample is malformed, or changes the parameter sets.</exception>
+    public byte[] SlicesOf(ReadOnlySpan<byte> sample)
+    {
+        List<byte> slices = new(sample.Length);
+        while (sample.Length > LengthBytes)
+        {
+            var before = sample;
+            var unit = Take(ref sample);
+            switch (unit[0] & 31)
+            {
+                case Slice or IdrSlice:
+                    slices.AddRange(before[..^sample.Length]);
+                    break;
+                case 7 or 8 when !unit.SequenceEqual(SequenceSet.Span) && !unit.SequenceEqual(PictureSet.Span):
+                    throw new InvalidDataException("A sample changes the parameter sets.");
+            }
+        }
+        return [.. slices];
     }
 
     /// <returns>Whether no later sample refers to anything before this one.</returns>
@@ -35,11 +57,7 @@ internal readonly record struct AvcConfiguration(int LengthBytes)
         bool? isIdr = null;
         while (sample.Length > LengthBytes)
         {
-            if (!NalUnits.TryTake(ref sample, LengthBytes, out var unit) || unit.IsEmpty)
-            {
-                throw new InvalidDataException("A NAL unit exceeds its sample.");
-            }
-            switch (unit[0] & 31)
+            switch (Take(ref sample)[0] & 31)
             {
                 case >= Slice and <= IdrSlice and var type:
                     isIdr ??= type == IdrSlice;
@@ -50,4 +68,9 @@ internal readonly record struct AvcConfiguration(int LengthBytes)
         }
         return sample.IsEmpty && isIdr is { } found ? found : throw new InvalidDataException("A sample contains no picture.");
     }
+
+    private ReadOnlySpan<byte> Take(ref ReadOnlySpan<byte> sample) =>
+        NalUnits.TryTake(ref sample, LengthBytes, out var unit) && !unit.IsEmpty
+            ? unit
+            : throw new InvalidDataException("A NAL unit exceeds its sample.");
 }

@@ -11,7 +11,8 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
     /// <param name="first">The index of the first of them in each track.</param>
     public EarlySegments Early(int first, IEnumerable<TrackPart> parts)
     {
-        var catalogue = Build([.. parts], plan.DurationSeconds);
+        var withheld = plan.CopiesTop ? plan.Video!.Renditions[0].Name : null;
+        var catalogue = Build([.. parts.Where(part => part.Name != withheld)], plan.DurationSeconds);
         return new(first, catalogue with { Video = [.. catalogue.Video.Select(WithLimit)] });
 
         // What follows can need a higher bit rate than the beginning.

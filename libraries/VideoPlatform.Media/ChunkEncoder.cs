@@ -4,7 +4,7 @@ using VideoPlatform.Media.Ffmpeg;
 namespace VideoPlatform.Media;
 
 /// <summary>The chunk task: decodes the frames of its segments once and encodes its renditions.</summary>
-public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
+public sealed partial class ChunkEncoder(FfmpegRunner ffmpeg)
 {
     private const int MaxMessageChars = 2000;
     private const long HoleTicks = VideoPlan.Timescale / 2;
@@ -21,9 +21,14 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
     {
         // A plan of an earlier release can also have its last segment in halves.
         var chunk = chunkIndex == 0 && plan.HasOpening ? plan.Chunks[0] : plan.Chunks[chunkIndex] with { SecondHalf = null };
-        plan = plan.For(chunk);
         var path = source.Path;
         await source.FetchAsync(plan.Layout?.RangesOf(chunk) ?? [(0, source.Bytes)], ct);
+        if (plan.For(chunk).CopiesTop && await TryCopyAsync(plan, chunk, source, scratchDir, progress, ct) is { } copied)
+        {
+            return copied;
+        }
+
+        plan = plan.WithoutCopy();
         if (!source.IsComplete && await TryQuickWaysAsync(isPartial: true) is { } early)
         {
             return early;
@@ -133,7 +138,7 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
             workDirs.AddRange(processes.Select(_ => FfmpegRunner.CreateWorkDir(scratchDir)));
             await Task.WhenAll(workDirs.Select(workDir => ColourFilters.PrepareAsync(plan.Video!.Picture, workDir, ct)));
             var messages = await Task.WhenAll(processes.Select(RunOneAsync));
-            return await ReadAsync(plan, chunk, workDirs, scratchDir, string.Concat(messages), ct);
+            return await ReadAsync(plan, chunk, workDirs, scratchDir, string.Concat(messages), copied: null, ct);
         }
         finally
         {
@@ -165,11 +170,12 @@ public sealed class ChunkEncoder(FfmpegRunner ffmpeg)
         List<string> workDirs,
         string scratchDir,
         string messages,
+        TrackPart? copied,
         CancellationToken ct
     )
     {
-        var parts = new List<TrackPart>();
-        foreach (var rendition in plan.Video!.Renditions)
+        List<TrackPart> parts = copied is null ? [] : [copied];
+        foreach (var rendition in plan.For(chunk).Video!.Renditions.Where(each => !each.IsCopied))
         {
             var encoded = workDirs.ConvertAll(workDir => Path.Combine(workDir, ChunkArguments.OutputName(rendition)));
             parts.Add(await VideoSegmenter.SplitAsync(plan, chunk, rendition, encoded, scratchDir, ct));

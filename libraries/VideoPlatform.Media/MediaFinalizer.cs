@@ -34,6 +34,7 @@ public static class MediaFinalizer
 
         var parts = ordered.SelectMany(chunk => chunk.Renditions).ToLookup(part => part.Name, StringComparer.Ordinal);
         var video = plan.Video?.Renditions.Select(rendition => TrackPart.Join([.. parts[rendition.Name]])).ToList() ?? [];
+        plan = video is [{ IsCopied: true }, ..] ? plan : plan.WithoutCopy();
         var sound = audio?.Tracks ?? [];
         var seconds = video.Concat(sound).Select(track => track.EndSeconds).DefaultIfEmpty(0).Max();
         var catalogue = new CatalogueBuilder(plan, version, stored).Build([.. video, .. sound], seconds) with

@@ -66,6 +66,21 @@ public sealed record MediaPlan : IJsonOnDeserialized
     [JsonIgnore]
     public bool HasOpening => Chunks is [{ Renditions: not null }, ..];
 
+    internal bool CopiesTop => Video?.Renditions[0].IsCopied == true;
+
+    /// <summary>Release 09ba5978 ignores copies and tuning, so its chunks would not join those of later workers.</summary>
+    internal bool NeedsLaterWorker => CopiesTop || (Chunks.Count > 1 && Settings.Tuning is not null);
+
+    /// <summary>Returns the plan that encodes the top rendition after all, in the same segments and chunks.</summary>
+    internal MediaPlan WithoutCopy() =>
+        CopiesTop
+            ? this with
+            {
+                Video = Video! with { Renditions = [.. Video.Renditions.Select(each => each with { IsCopied = false })] },
+                Account = Account?.With(SourceAccount.TopRendition("the copy failed the checks of its frames and codec parameters")),
+            }
+            : this;
+
     /// <summary>Plans of earlier releases have codec and quality only in their settings.</summary>
     void IJsonOnDeserialized.OnDeserialized()
     {
@@ -124,7 +139,17 @@ public sealed record SourceInfo(
 
 /// <summary>What becomes of each part of the source, and the figures that the output is compared with.</summary>
 /// <param name="Aspect">Display width by height, or <see langword="null"/> without video.</param>
-public sealed record SourceAccount(IReadOnlyList<SourceEntry> Entries, double DurationSeconds, double? Aspect);
+public sealed record SourceAccount(IReadOnlyList<SourceEntry> Entries, double DurationSeconds, double? Aspect)
+{
+    /// <param name="refusal">Why it is no copy, or <see langword="null"/> if it is one.</param>
+    internal static SourceEntry TopRendition(string? refusal) =>
+        refusal is null
+            ? new("top rendition", "kept", "The source's frames were copied.")
+            : new("top rendition", "converted", $"The frames were encoded: {refusal}.");
+
+    internal SourceAccount With(SourceEntry entry) =>
+        this with { Entries = [.. Entries.Select(each => each.Subject == entry.Subject ? entry : each)] };
+}
 
 /// <summary>The picture and its renditions. Times are in ticks of 1/90000 s from the origin.</summary>
 public sealed record VideoPlan
@@ -259,6 +284,11 @@ public sealed record RenditionPlan(string Name, int Width, int Height, int MaxKb
     public bool IsCopied { get; init; }
 
     internal int ShortSide => Math.Min(Width, Height);
+
+    /// <summary>Returns the smallest rendition that is still good to watch.</summary>
+    /// <param name="renditions">The best first.</param>
+    internal static RenditionPlan Quickest(IReadOnlyList<RenditionPlan> renditions) =>
+        renditions.LastOrDefault(each => each.ShortSide >= 360) ?? renditions[0];
 }
 
 /// <param name="Codec">ffmpeg's name of the encoder.</param>
@@ -301,6 +331,8 @@ public sealed record ChunkPlan(
 
     /// <summary>Set if two processes share the first segment of the opening (ADR 34).</summary>
     public HalfPlan? SecondHalf { get; init; }
+
+    internal bool Has(RenditionPlan rendition) => Renditions?.Contains(rendition.Name) != false;
 }
 
 /// <param name="Frames">The frames from the middle of a segment on.</param>

@@ -234,12 +234,13 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             plan = TrimPlanner.Plan(plan);
             soundEnd = (long)Math.Round(plan.DurationSeconds * VideoPlan.Timescale);
         }
-        plan = stream is null ? plan : WithVideo(plan, probe, source.Samples!, index.Frames!, plan.OriginTicks + soundEnd);
-        return plan with { Account = new SourceAccountant(source, plan).Account() };
+        (plan, var refusal) = stream is null ? (plan, null) : WithVideo(plan, source, plan.OriginTicks + soundEnd);
+        return plan with { Account = new SourceAccountant(source, plan, refusal).Account() };
     }
 
-    private static MediaPlan WithVideo(MediaPlan plan, IMediaAnalysis probe, PictureSamples samples, FrameTimes frames, long soundEnd)
+    private static (MediaPlan Plan, string? CopyRefusal) WithVideo(MediaPlan plan, SourceReading source, long soundEnd)
     {
+        var (probe, samples, frames) = (source.Probe, source.Samples!, source.Index.Frames!);
         var stream = probe.Video!;
         var (settings, origin) = (plan.Settings, plan.OriginTicks);
         var picture = PicturePlanner.Plan(probe, samples, frames);
@@ -262,8 +263,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             Kept = settings.Trims ? new(kept.First, kept.Ticks[^1]) : null,
             Storyboard = StoryboardPlanner.Plan(VideoPlan.SecondsOf(end), picture, settings),
         };
-        var pixels = (long)stream.Size.Width * stream.Size.Height;
-        return plan with { Video = video, Chunks = ChunkPlanner.Plan(video, shown, origin, probe.StartSeconds, pixels, settings) };
+        return new TitlePlanner(source, plan with { Video = video }, shown).Plan();
     }
 
     /// <summary>Returns the start of the first track, ignoring encoder priming.</summary>

@@ -54,6 +54,10 @@ public sealed record CopiedTracks(ChunkResult Video, AudioResult? Audio)
 /// <param name="Init">Its bytes are equal in all chunks.</param>
 public sealed record TrackPart(string Name, string Codecs, int Timescale, MediaFile Init, IReadOnlyList<SegmentPart> Segments)
 {
+    /// <summary>Whether the segments hold the source's own frames.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsCopied { get; init; }
+
     [JsonIgnore]
     public IEnumerable<MediaFile> Files => Segments.Select(segment => segment.File).Prepend(Init);
 
@@ -64,6 +68,7 @@ public sealed record TrackPart(string Name, string Codecs, int Timescale, MediaF
         parts[0] with
         {
             Segments = [.. parts.SelectMany(part => part.Segments)],
+            IsCopied = parts.All(part => part.IsCopied),
         };
 }
 

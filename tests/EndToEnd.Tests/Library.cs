@@ -116,7 +116,8 @@ internal static class Library
             Assert.True(check.GetProperty("passed").GetBoolean(), $"{check}")
         );
         var played = await HlsVideo.OpenAsync(platform.ManifestOf(video));
-        await HlsChecks.CheckAsync(source, played);
+        var isCopied = report.GetProperty("source").GetRawText().Contains("frames were copied", StringComparison.Ordinal);
+        await HlsChecks.CheckAsync(source, played, isCopied);
         return played;
     }
 

@@ -10,6 +10,17 @@ public sealed partial class TaskOutcomes
     public Task<RunEnd> RepeatChunksAsync(ClaimedTask task, TaskFailure failure, CancellationToken ct) =>
         EndAsync(task, run => ReopenChunksAsync(run, failure, ct), ct);
 
+    /// <summary>Returns whether a job's chunks have ever been reopened.</summary>
+    public Task<bool> HasRepeatedChunksAsync(Guid jobId, CancellationToken ct) =>
+        database.Source.ScalarAsync<bool>(
+            """
+            select exists (select from tasks t join task_runs r on r.task_id = t.id
+                where t.job_id = $1 and t.kind = 'finalize' and r.outcome = 'ChunksDiffer')
+            """,
+            [jobId],
+            ct
+        );
+
     private static async Task ReopenChunksAsync(LockedRun run, TaskFailure failure, CancellationToken ct)
     {
         // A replay starts the count again.

@@ -11,6 +11,9 @@ internal static class ChunkArguments
     public const string TilesName = "tiles.mjpeg";
     public const string PosterName = "poster.jpg";
 
+    /// <summary>Lists the decoded frames of a copied rendition, in place of encoding them.</summary>
+    public const string FramesName = "frames.txt";
+
     public static string OutputName(RenditionPlan rendition) => $"{rendition.Name}.mp4";
 
     /// <summary>Returns the arguments of two processes that encode a half of the first segment each.</summary>
@@ -42,6 +45,7 @@ internal static class ChunkArguments
         return
         [
             .. FfmpegArguments.Quiet,
+            .. plan.For(chunk).CopiesTop ? ["-xerror"] : Array.Empty<string>(), // or the decoder conceals some damage silently
             "-filter_complex_threads",
             threads,
             "-threads",
@@ -55,7 +59,7 @@ internal static class ChunkArguments
             FfmpegArguments.FileUrl(sourcePath),
             "-filter_complex",
             FilterGraph.Build(plan, chunk, coversHoles),
-            .. video.Renditions.SelectMany(Rendition),
+            .. video.Renditions.SelectMany((rendition, index) => chunk.Has(rendition) ? Rendition(rendition, index) : []),
             .. chunk.TileTicks.Count > 0 ? Image(FilterGraph.TilesLabel, TilesName, 5, video.Picture) : [],
             .. chunk.PosterTick is not null ? Image(FilterGraph.PosterLabel, PosterName, 3, video.Picture) : [],
         ];
@@ -64,12 +68,17 @@ internal static class ChunkArguments
             [
                 "-map",
                 $"[{FilterGraph.RenditionLabel(index)}]",
-                .. profile.Video(rendition, video.FrameRate, video.Picture.Colours),
-                .. ForcedKeyFrames(plan, chunk, coversHoles),
                 "-fps_mode",
                 Mode(video.Picture),
                 "-enc_time_base",
                 $"1/{VideoPlan.Timescale}",
+                .. rendition.IsCopied ? ["-c:v", "wrapped_avframe", "-f", "framecrc", FramesName] : Encode(rendition),
+            ];
+
+        IEnumerable<string> Encode(RenditionPlan rendition) =>
+            [
+                .. profile.Video(rendition, video.FrameRate, video.Picture.Colours),
+                .. ForcedKeyFrames(plan, chunk, coversHoles),
                 "-video_track_timescale",
                 $"{VideoPlan.Timescale}",
                 .. Muxer,

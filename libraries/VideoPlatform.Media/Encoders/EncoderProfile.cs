@@ -71,7 +71,7 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
         return codec switch
         {
             "libx264" => $"-preset {preset} -profile:v high -level:v {rendition.Level} {capped}"
-                + $" -x264-params open_gop=0:scenecut=0:{timing}",
+                + $" -x264-params open_gop=0:scenecut=0:{timing}{(rendition.Encoding.Tuning is { } tuning ? $":{tuning}" : "")}",
             "libx265" => $"-preset {preset} -tag:v hvc1 {capped}"
                 + $" -x265-params log-level=error:open-gop=0:scenecut=0:info=0:pools={Threads}:frame-threads=1:{timing}",
             // With a rate factor, VP9 takes the bit rate as a maximum.

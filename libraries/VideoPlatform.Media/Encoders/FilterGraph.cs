@@ -4,7 +4,8 @@ namespace VideoPlatform.Media.Encoders;
 
 /// <summary>
 /// Builds the filter graph of a chunk. Each size is scaled from the next larger one, which is a third cheaper than scaling from the source.
-/// Storyboard and poster frames are taken from an existing rendition.
+/// The quickest rendition starts from the source again, because viewers wait for it alone. Frames take the same way whichever renditions
+/// a chunk has, so their bytes are the same. Storyboard and poster frames are taken from a rendition's.
 /// </summary>
 internal static class FilterGraph
 {
@@ -19,38 +20,17 @@ internal static class FilterGraph
     public static string Build(MediaPlan plan, ChunkPlan chunk, bool coversHoles)
     {
         var video = plan.Video!;
-        var graph = new StringBuilder($"[0:{video.StreamIndex}]{Source(plan, chunk, coversHoles)}");
-        var posterFrom = Math.Min(
-            video.Renditions.TakeWhile(rendition => Math.Min(rendition.Width, rendition.Height) > PosterShortSide).Count(),
-            video.Renditions.Count - 1
-        );
-        for (var i = 0; i < video.Renditions.Count; i++)
+        var ladder = video.Renditions.ToList();
+        var quickest = ladder.IndexOf(RenditionPlan.Quickest(ladder));
+        var (starts, outputs) = Connect(ladder, chunk, quickest);
+        var graph = new StringBuilder($"[0:{video.StreamIndex}]");
+        graph.AppendJoin(',', GeometryFilters.Upright(video.Picture).Prepend(Source(plan, chunk, coversHoles))).Append(Split(starts));
+        foreach (var (i, rendition) in ladder.Index().Where(each => outputs[each.Index].Count > 0))
         {
-            var rendition = video.Renditions[i];
-            var last = i == video.Renditions.Count - 1;
-            List<string> outputs = [RenditionLabel(i)];
-            if (!last)
-            {
-                outputs.Add($"n{i}");
-            }
-            if (chunk.PosterTick is not null && i == posterFrom)
-            {
-                outputs.Add("p");
-            }
-            if (chunk.TileTicks.Count > 0 && last)
-            {
-                outputs.Add("t");
-            }
-
-            graph.Append(i == 0 ? "," : $";[n{i - 1}]");
-            graph.Append(i == 0 ? First(video.Picture, rendition) : Scale(rendition.Width, rendition.Height));
-            if (i == 0)
-            {
-                graph.Append(coversHoles ? CoverHoles(video, chunk, rendition) : ShowAgain(plan, chunk, rendition));
-            }
-            graph.Append(",setsar=1");
-            graph.Append(outputs.Count > 1 ? $",split={outputs.Count}" : "");
-            graph.AppendJoin("", outputs.Select(output => $"[{output}]"));
+            var filters = i == 0 || i == quickest
+                ? Convert(video.Picture, rendition) + (coversHoles ? CoverHoles(video, chunk, rendition, i) : ShowAgain(plan, chunk, rendition, i))
+                : Scale(rendition.Width, rendition.Height);
+            graph.Append($";[n{i}]{filters},setsar=1{Split(outputs[i])}");
         }
 
         if (chunk.PosterTick is { } poster)
@@ -66,10 +46,35 @@ internal static class FilterGraph
         return graph.ToString();
     }
 
+    /// <summary>Returns the labels that the source feeds, and those that each size feeds. A size without any is not needed.</summary>
+    private static (List<string> Starts, List<List<string>> Outputs) Connect(List<RenditionPlan> ladder, ChunkPlan chunk, int quickest)
+    {
+        List<string> starts = [];
+        var outputs = ladder.Select((rendition, i) => chunk.Has(rendition) ? [RenditionLabel(i)] : new List<string>()).ToList();
+        if (chunk.PosterTick is not null)
+        {
+            outputs[Math.Max(0, ladder.FindLastIndex(rendition => rendition.ShortSide >= PosterShortSide))].Add("p");
+        }
+        if (chunk.TileTicks.Count > 0)
+        {
+            outputs[^1].Add("t");
+        }
+        for (var i = ladder.Count - 1; i >= 0; i--)
+        {
+            if (outputs[i].Count > 0)
+            {
+                (i == 0 || i == quickest ? starts : outputs[i - 1]).Add($"n{i}");
+            }
+        }
+        return (starts, outputs);
+    }
+
+    private static string Split(List<string> labels) => $"{(labels.Count > 1 ? $",split={labels.Count}" : "")}[{string.Join("][", labels)}]";
+
     /// <summary>
     /// Repeats the previous frame where a segment has none at its start: overlays the frames on others that also have these times.
     /// </summary>
-    private static string ShowAgain(MediaPlan plan, ChunkPlan chunk, RenditionPlan rendition)
+    private static string ShowAgain(MediaPlan plan, ChunkPlan chunk, RenditionPlan rendition, int i)
     {
         var again = plan.Video!.Segments.Skip(chunk.FirstSegment)
             .Take(chunk.SegmentCount)
@@ -87,16 +92,19 @@ internal static class FilterGraph
                 $"between(pts,{first + OutputClock.ShiftTicks},{last + OutputClock.ShiftTicks})"
             );
         var black = Black(plan.Video, rendition, $"{VideoPlan.Timescale}/{length}", again[0], again[^1] + length);
-        return $",setsar=1,split[own][shown];{black},select='{string.Join('+', runs)}'[again];"
-            + $"[own][again]interleave,settb=1/{VideoPlan.Timescale}[times];[times][shown]overlay=eof_action=repeat:format=yuv420";
+        return $",setsar=1,split[own{i}][shown{i}];{black},select='{string.Join('+', runs)}'[again{i}];"
+            + $"[own{i}][again{i}]interleave,settb=1/{VideoPlan.Timescale}[times{i}];"
+            + $"[times{i}][shown{i}]overlay=eof_action=repeat:format=yuv420";
     }
 
     /// <summary>Overlays the frames on black ones at the video's frame rate, so that there is a picture at every moment.</summary>
-    private static string CoverHoles(VideoPlan video, ChunkPlan chunk, RenditionPlan rendition)
+    private static string CoverHoles(VideoPlan video, ChunkPlan chunk, RenditionPlan rendition, int i)
     {
         var end = video.EndOf(chunk.FirstSegment + chunk.SegmentCount - 1);
-        return $",setsar=1[shown];{Black(video, rendition, $"{video.FrameRate}", video.Segments[chunk.FirstSegment].Start, end)}[black];"
-            + $"[black][shown]overlay=eof_action=repeat:format=yuv420,trim=end={OutputClock.SecondsOfTicks(end + OutputClock.ShiftTicks)}";
+        var black = Black(video, rendition, $"{video.FrameRate}", video.Segments[chunk.FirstSegment].Start, end);
+        return $",setsar=1[shown{i}];{black}[black{i}];"
+            + $"[black{i}][shown{i}]overlay=eof_action=repeat:format=yuv420,"
+            + $"trim=end={OutputClock.SecondsOfTicks(end + OutputClock.ShiftTicks)}";
     }
 
     private static string Black(VideoPlan video, RenditionPlan rendition, string rate, long start, long end) =>
@@ -153,12 +161,14 @@ internal static class FilterGraph
     }
 
     /// <summary>Converts to the largest rendition: shape, then size, then colours, then 8 bits.</summary>
-    public static string First(PictureFormat picture, RenditionPlan rendition)
+    public static string First(PictureFormat picture, RenditionPlan rendition) =>
+        string.Join(',', GeometryFilters.Upright(picture).Append(Convert(picture, rendition)));
+
+    private static string Convert(PictureFormat picture, RenditionPlan rendition)
     {
         var (width, height) = (rendition.Width, rendition.Height);
         string[] filters =
         [
-            .. GeometryFilters.Upright(picture),
             .. picture.ChangesSize ? [GeometryFilters.Fit(width, height)] : Array.Empty<string>(),
             ColourFilters.Convert(picture, Scale(width, height)),
             ColourFilters.Declare(picture.Colours),

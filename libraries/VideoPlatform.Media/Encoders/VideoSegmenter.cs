@@ -23,13 +23,7 @@ internal static class VideoSegmenter
         {
             throw new InvalidDataException($"The encoder's timescale is {init.Timescale}.");
         }
-        var initFile = await MediaFile.WriteAsync(
-            scratchDir,
-            $"video/{rendition.Name}/init-{chunk.Index:D5}.mp4",
-            VideoInit.Clean(init.Content),
-            "video/mp4",
-            ct
-        );
+        var initFile = await WriteInitAsync(chunk, rendition, VideoInit.Clean(init.Content), scratchDir, ct);
 
         var segments = new List<SegmentPart>();
         for (var i = chunk.FirstSegment; i < chunk.FirstSegment + chunk.SegmentCount; i++)
@@ -55,6 +49,9 @@ internal static class VideoSegmenter
             ? new TrackPart(rendition.Name, init.Codecs, init.Timescale, initFile, segments)
             : throw new InvalidDataException("The encoder made more key frames than requested.");
     }
+
+    public static Task<MediaFile> WriteInitAsync(ChunkPlan chunk, RenditionPlan rendition, byte[] content, string scratchDir, CancellationToken ct) =>
+        MediaFile.WriteAsync(scratchDir, $"video/{rendition.Name}/init-{chunk.Index:D5}.mp4", content, "video/mp4", ct);
 
     /// <returns><see langword="null"/> if it has no picture, or cannot be decoded with the first half's initialization segment.</returns>
     private static async Task<IReadOnlyList<Sample>?> ReadHalfAsync(string path, TrackInit first, CancellationToken ct)

@@ -17,8 +17,8 @@ internal static class ChunkPlanner
     /// <summary>Fewer frames are encoded in the time that a second process needs to start.</summary>
     private const int MinHalvedFrames = 24;
 
-    /// <summary>The opening has the smallest rendition that is still good to watch.</summary>
-    private const int MinOpeningShortSide = 360;
+    /// <summary>If a copy's first segment is this much longer than the target, the smallest rendition makes up for it.</summary>
+    private const double LongSegmentPart = 1.1;
 
     /// <summary>
     /// Reading starts this long before a chunk's first frame. In tests the demuxer then found a key frame before that frame.
@@ -51,7 +51,9 @@ internal static class ChunkPlanner
         var grouped = Math.Max(0, video.Segments.Count - SingleSegments);
         var tiles = TileFrames(video.Storyboard, frames, originTicks);
         var opening = OpeningSegments(video, DecodeWeight * sourcePixels, settings);
-        var first = video.Renditions.LastOrDefault(each => Math.Min(each.Width, each.Height) >= MinOpeningShortSide) ?? video.Renditions[0];
+        var first = video.Renditions[0].IsCopied && VideoPlan.SecondsOf(video.EndOf(0)) > LongSegmentPart * settings.SegmentSeconds
+            ? video.Renditions[^1]
+            : RenditionPlan.Quickest([.. video.Renditions.Where(each => !each.IsCopied)]);
         AddUntil(opening, isOpening: true);
         AddUntil(video.Segments.Count, isOpening: false);
         if (opening > 0 && chunks[0] is { SegmentCount: 1, Frames: >= MinHalvedFrames } halved)
@@ -90,7 +92,7 @@ internal static class ChunkPlanner
                         SeekFor(firstFrame),
                         SeekTo(VideoPlan.SecondsOf(TimeOf(firstFrame)) - SafeSeekMarginSeconds),
                         frameCount,
-                        Math.Round(frameCount * (PixelsOf(renditions) + (DecodeWeight * sourcePixels)) / 1e6, 1),
+                        Math.Round(frameCount * (PixelsOf(renditions.Where(each => !each.IsCopied)) + (DecodeWeight * sourcePixels)) / 1e6, 1),
                         isOpening ? [] : [.. tiles.Where(tile => tile >= start && tile < next)],
                         !isOpening && chunks.Count - earlier < settings.PosterCandidates
                             ? frames.Ticks[firstFrame + (video.Segments[segment].Frames / 2)] - originTicks
@@ -128,7 +130,11 @@ internal static class ChunkPlanner
     private static int OpeningSegments(VideoPlan video, double decoding, MediaSettings settings)
     {
         var part = Math.Min(MaxOpeningPart, MaxOpeningCost * (PixelsOf(video.Renditions) + decoding) / decoding);
-        var count = video.Renditions.Count > 1 ? Math.Min(settings.OpeningSegments, (int)(video.Segments.Count * part)) : 0;
+        // The long segments of a copy must not cost a video its opening.
+        var segments = video.Renditions[0].IsCopied
+            ? Math.Ceiling(VideoPlan.SecondsOf(video.EndTicks) / settings.SegmentSeconds)
+            : video.Segments.Count;
+        var count = video.Renditions.Count > 1 ? Math.Min(settings.OpeningSegments, (int)(segments * part)) : 0;
         while (count > 0 && video.Segments[count].BeginsAgain)
         {
             count--; // its picture is in the previous segment

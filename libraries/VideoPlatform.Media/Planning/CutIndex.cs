@@ -3,9 +3,7 @@ using FFMpegCore;
 namespace VideoPlatform.Media.Planning;
 
 /// <summary>
-/// Finds where a source can be cut without encoding, and how many bytes each part has. The source's packets are added in decode order. A
-/// cut is possible before a key frame if earlier frames are shown before it and later ones after it. Whether it is an IDR picture is
-/// checked during copying.
+/// Finds where a source can be cut without encoding, and how many bytes each part has. The source's packets are added in decode order.
 /// </summary>
 internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmentBytes)
 {
@@ -13,9 +11,6 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
     /// Clients assume that all chunks have the same length. No segment may start further than this from its nominal time.
     /// </summary>
     private const long ToleranceTicks = VideoPlan.Timescale;
-
-    /// <summary>Minimum distance between recorded key frames. Limits memory for sources that have nothing else.</summary>
-    private const long SpacingTicks = VideoPlan.Timescale / 4;
 
     /// <summary>Containers that count milliseconds round both ends of a packet.</summary>
     private const long JitterTicks = 3 * VideoPlan.Timescale / 1000;
@@ -33,14 +28,9 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
     /// </summary>
     private const int MaxSeconds = 24 * 3600;
 
-    /// <summary>Presentation time of each key frame, and the number of frames and bytes before it.</summary>
-    private readonly List<(long Ticks, int Frames, long Bytes)> _keys = [];
-
+    private readonly GopIndex _gops = new();
     private readonly Dictionary<long, long> _audioBytes = [];
     private bool _isUnfit;
-    private int _frames;
-    private long _bytes;
-    private long _latest = long.MinValue;
     private long? _audioEnd;
 
     /// <returns>An empty index, or <see langword="null"/> if the picture or the sound must be encoded in any case.</returns>
@@ -88,9 +78,9 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
             || plan.Video.Picture
                 is not { Interlaced: false, DropRepeated: false, ChangesSize: false, HasStrays: false, Conversion: ColourConversion.None }
             || plan.Video.Picture is not { Crop: null, Orientation: null, Grid: null }
-            || _frames != frames.Count
-            || _keys.Count == 0
-            || _keys[0].Frames != 0
+            || _gops.Frames != frames.Count
+            || _gops.Keys.Count == 0
+            || _gops.Keys[0].Frames != 0
             || frames.Ticks[0] != plan.OriginTicks
             || !IsSoundAligned(plan, frames)
         )
@@ -98,11 +88,11 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
             return null;
         }
 
-        var cuts = _keys[..1];
-        long[] keyTicks = [.. _keys.Select(key => key.Ticks)];
+        var cuts = _gops.Keys[..1];
+        long[] keyTicks = [.. _gops.Keys.Select(key => key.Ticks)];
         foreach (var nominal in SegmentPlanner.Nominals(frames, plan.Settings.SegmentSeconds))
         {
-            var nearest = _keys[SegmentPlanner.Nearest(keyTicks, nominal)];
+            var nearest = _gops.Keys[SegmentPlanner.Nearest(keyTicks, nominal)];
             if (Math.Abs(nearest.Ticks - nominal) > ToleranceTicks)
             {
                 return null;
@@ -110,12 +100,12 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
             cuts.Add(nearest);
         }
 
-        cuts.Add((frames.End, _frames, _bytes));
+        cuts.Add((frames.End, _gops.Frames, _gops.Bytes));
         var segments = cuts.Zip(cuts.Skip(1)).ToList();
         return segments.All(segment =>
             segment.Second.Bytes
                 - segment.First.Bytes
-                + SoundBytes(segment.First.Ticks, segment.Second.Frames == _frames ? _audioEnd ?? 0 : segment.Second.Ticks)
+                + SoundBytes(segment.First.Ticks, segment.Second.Frames == _gops.Frames ? _audioEnd ?? 0 : segment.Second.Ticks)
                 + SegmentOverheadBytes
             <= segmentBytes
         )
@@ -133,17 +123,7 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
     private void AddPicture(long ticks, int size, bool isKey, bool isDiscarded)
     {
         _isUnfit |= isDiscarded; // an edit list hides this picture, but a copy would show it
-        while (_keys.Count > 0 && ticks < _keys[^1].Ticks)
-        {
-            _keys.RemoveAt(_keys.Count - 1);
-        }
-        if (isKey && ticks > _latest && (_keys.Count == 0 || ticks - _keys[^1].Ticks >= SpacingTicks))
-        {
-            _keys.Add((ticks, _frames, _bytes));
-        }
-        _latest = Math.Max(_latest, ticks);
-        _frames++;
-        _bytes += size + PacketOverheadBytes + (isKey ? FragmentOverheadBytes : 0);
+        _gops.Add(ticks, size + PacketOverheadBytes + (isKey ? FragmentOverheadBytes : 0), isKey, !isDiscarded);
     }
 
     /// <summary>Gaps require encoding, which fills them with silence. Packets discarded at the beginning are encoder priming.</summary>

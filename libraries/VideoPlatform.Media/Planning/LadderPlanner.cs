@@ -7,7 +7,7 @@ internal static class LadderPlanner
 {
     /// <summary>
     /// A source that is larger than its best rung by this factor gets a rung of its own size. 1.31 times the size is about 1.5 times the
-    /// bit rate.
+    /// bit rate. With <see cref="MediaSettings.FitsLadder"/>, any larger source does.
     /// </summary>
     private const double OwnRungFactor = 1.31;
 
@@ -36,20 +36,25 @@ internal static class LadderPlanner
             .. settings
                 .Ladder.DefaultIfEmpty(LadderRung.Default[^1])
                 .GroupBy(rung => rung.Encoding?.Codec ?? settings.VideoCodec, StringComparer.Ordinal)
-                .SelectMany(ladder => Rungs(Math.Min(width, height), [.. ladder]))
+                .SelectMany(ladder => Rungs(Math.Min(width, height), [.. ladder], settings.FitsLadder))
+                .Select(rung => settings.FitsLadder ? rung with { MaxKbps = (int)Math.Round(rung.MaxKbps * CapFactor(frameRate)) } : rung)
                 .OrderByDescending(rung => rung.ShortSide)
                 .Select(rung => Rendition(width, height, frameRate, rung, settings.DefaultEncoding))
                 .DistinctBy(rendition => (rendition.Width, rendition.Height, rendition.Encoding.Codec)),
         ];
 
-    private static List<LadderRung> Rungs(int shortSide, IReadOnlyList<LadderRung> ladder)
+    /// <summary>Caps hold for 24 to 30 frames a second. Twice as many differ less from each other, and get 1.5 times the bits.</summary>
+    private static double CapFactor(double frameRate) =>
+        Math.Pow(1.5, Math.Log2(Math.Max(frameRate, 12) / Math.Clamp(frameRate, 24, 30)));
+
+    private static List<LadderRung> Rungs(int shortSide, IReadOnlyList<LadderRung> ladder, bool keepsSize)
     {
         var rungs = ladder.Where(rung => rung.ShortSide <= shortSide).OrderByDescending(rung => rung.ShortSide).ToList();
         if (rungs.Count == 0)
         {
             rungs.Add(Own(shortSide, ladder.MinBy(rung => rung.ShortSide)!));
         }
-        else if (shortSide >= rungs[0].ShortSide * OwnRungFactor && ladder.Any(rung => rung.ShortSide > shortSide))
+        else if (shortSide >= (keepsSize ? rungs[0].ShortSide + 2 : rungs[0].ShortSide * OwnRungFactor) && ladder.Any(rung => rung.ShortSide > shortSide))
         {
             rungs.Insert(0, Own(shortSide, rungs[0]));
         }

@@ -49,7 +49,13 @@ internal static class Mp4Times
 
         var (pictures, timeBase) = (index.Video, streams[index.VideoStream].Base);
         var keyFrames = pictures.SyncSamples.Where(pictures.IsShown).Select(sample => timeBase.ToTicks(pictures.Times[sample]));
-        return (probe, SourceIndex.Of(probe, streams, keyFrames));
+        GopIndex gops = new();
+        for (var sample = 0; sample < pictures.Count; sample++)
+        {
+            var isKey = Array.BinarySearch(pictures.SyncSamples, sample) >= 0;
+            gops.Add(timeBase.ToTicks(pictures.Times[sample]), pictures.Sizes[sample], isKey, pictures.IsShown(sample));
+        }
+        return (probe, SourceIndex.Of(probe, streams, keyFrames) with { Gops = gops });
     }
 
     private static bool HasSameStreams(Mp4Index index, IMediaAnalysis probe) =>

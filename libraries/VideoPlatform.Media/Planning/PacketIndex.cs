@@ -42,6 +42,7 @@ internal static class PacketIndex
         var streams = probe.Raw.Streams.ToDictionary(stream => stream.Index, stream => new StreamTimes(TimeBase.Of(stream), maxFrames));
         var video = probe.Video;
         List<long> keyFrames = [];
+        GopIndex gops = new();
         await prober.ReadAsync(
             path,
             probe.Demuxer,
@@ -54,6 +55,10 @@ internal static class PacketIndex
                     return;
                 }
                 cuts?.Add(index, times.Base, fields);
+                if (index == video?.Index && long.TryParse(fields[1], out var pts) && int.TryParse(fields[3], out var size))
+                {
+                    gops.Add(times.Base.ToTicks(pts), size, fields[4].Contains('K'), !fields[4].Contains('D'));
+                }
                 if (!fields[4].Contains('D'))
                 {
                     times.Add(fields[1], fields[2], keep: index == video?.Index);
@@ -78,7 +83,7 @@ internal static class PacketIndex
         var isInterlaced = video.IsInterlaced || (await sampling)?.IsInterlaced == true;
         if (packets.MissingTimes == 0 && !isInterlaced && _onePacketOneFrame.Contains(video.CodecName!))
         {
-            return SourceIndex.Of(probe, streams, keyFrames);
+            return SourceIndex.Of(probe, streams, keyFrames) with { Gops = gops };
         }
 
         var frames = new StreamTimes(packets.Base, maxFrames);
@@ -104,6 +109,9 @@ internal static class PacketIndex
 /// <param name="Frames"><see langword="null"/> without video.</param>
 internal sealed record SourceIndex(FrameTimes? Frames, IReadOnlyDictionary<int, StreamTimes> Streams)
 {
+    /// <summary>Set if each packet of the video is one frame.</summary>
+    public GopIndex? Gops { get; init; }
+
     public long EndTicks => Streams.Values.Where(times => times.Count > 0).Select(times => times.End).DefaultIfEmpty(0).Max();
 
     /// <summary>Creates the index of a source that has one frame in each packet of its picture.</summary>

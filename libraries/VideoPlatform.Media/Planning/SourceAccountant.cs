@@ -27,7 +27,7 @@ internal sealed record SourceReading(
 }
 
 /// <summary>Says what a plan does with each stream and property of its source. The report is public, so it quotes no tags.</summary>
-internal sealed class SourceAccountant(SourceReading source, MediaPlan plan)
+internal sealed class SourceAccountant(SourceReading source, MediaPlan plan, string? copyRefusal)
 {
     private readonly IMediaAnalysis _file = source.Original;
 
@@ -101,6 +101,7 @@ internal sealed class SourceAccountant(SourceReading source, MediaPlan plan)
             !source.Header.ChangesSpeed ? null
             : source.Header.IsRetimed ? Converted("speed", "The speed changes of the edit list were applied.")
             : LeftOut("speed", "The speed changes were left out: the edit list is too complex.", WarningCodes.Speed),
+            plan is { Video: not null, Settings.CopiesVideo: true } ? SourceAccount.TopRendition(copyRefusal) : null,
             .. plan.Video is { } video
                 ? [.. Conversions(video, video.Picture), .. Losses(_file.RawOf(_file.Video!), source.Samples!)]
                 : (SourceEntry?[])[],

@@ -16,7 +16,11 @@ internal sealed record Edit(double Seconds, double MediaSeconds, double Rate)
 
 /// <param name="Codec">The container's name of the codec.</param>
 /// <param name="Pcm">ffmpeg's name of the sample format that an MP4 declares for integer PCM.</param>
-internal sealed record TrackHeader(string Codec, bool IsCropped, IReadOnlyList<Edit> Edits, string? Pcm = null);
+internal sealed record TrackHeader(string Codec, bool IsCropped, IReadOnlyList<Edit> Edits, string? Pcm = null)
+{
+    /// <summary>Whether the codec's parameters change within the track, as in joined files.</summary>
+    public bool HasSeveralDescriptions { get; init; }
+}
 
 /// <summary>What MP4 and Matroska files declare, but some or all versions of ffmpeg ignore without a message.</summary>
 /// <param name="Tracks">By stream index. Empty for other containers and malformed headers.</param>

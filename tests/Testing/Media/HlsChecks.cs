@@ -15,7 +15,8 @@ public static class HlsChecks
     /// <summary>Allowed relative difference between the declared and the measured bit rate.</summary>
     private const double RateTolerance = 0.1;
 
-    public static async Task CheckAsync(string source, HlsVideo video)
+    /// <param name="isCopied">Whether the largest rendition is a copy, which keeps the source's profile and key frames.</param>
+    public static async Task CheckAsync(string source, HlsVideo video, bool isCopied = false)
     {
         Assert.NotEmpty(video.Tracks);
         foreach (var track in video.Tracks)
@@ -28,7 +29,7 @@ public static class HlsChecks
             "ffmpeg",
             ["-v", "warning", .. video.Input, .. "-map 0 -t 3 -fps_mode passthrough -enc_time_base:v 1/90000 -f null -".Split(' ')]
         );
-        var picture = await CheckPictureAsync(source, video);
+        var picture = await CheckPictureAsync(source, video, isCopied ? video.Video.MaxBy(ShortSide) : null);
         await CheckSoundAsync(source, video, picture);
         CheckRates(video);
     }
@@ -60,14 +61,14 @@ public static class HlsChecks
     }
 
     /// <returns>When the picture ends, in the source and in the video, or <see langword="null"/> if there is none.</returns>
-    private static async Task<(double Source, double Video)?> CheckPictureAsync(string source, HlsVideo video)
+    private static async Task<(double Source, double Video)?> CheckPictureAsync(string source, HlsVideo video, HlsTrack? copy)
     {
         if (!video.Video.Any())
         {
             return null;
         }
         // One run for everything: starting ffprobe takes longer than reading a short file.
-        const string Entries = "stream=width,height:frame=best_effort_timestamp_time:packet=pts_time,duration_time";
+        const string Entries = "stream=profile,width,height:frame=key_frame,best_effort_timestamp_time:packet=pts_time,duration_time";
         var rows = Sections(
             (
                 await Tool.RunAsync(
@@ -88,16 +89,16 @@ public static class HlsChecks
         List<double> sourceTimes =
         [
             .. rows["frame"]
-                .Select(fields => double.TryParse(fields[0], CultureInfo.InvariantCulture, out var time) ? time : double.NaN)
+                .Select(fields => double.TryParse(fields[1], CultureInfo.InvariantCulture, out var time) ? time : double.NaN)
                 .Order(),
         ];
         var sourceGap = Gaps(sourceTimes).Where(gap => !double.IsNaN(gap)).DefaultIfEmpty(1).Max();
-        var sourceSize = Size(string.Join(',', rows["stream"].First()));
+        var sourceSize = Size(string.Join(',', rows["stream"].First()[1..]));
         List<(double, int)>? boundaries = null;
         var end = 0.0;
         foreach (var rendition in video.Video.Reverse()) // reversed, so that end is that of the first rendition
         {
-            (var frames, end) = await FramesAsync(rendition, sourceSize);
+            (var frames, end) = await FramesAsync(rendition, sourceSize, rendition == copy ? rows["stream"].First()[0] : "High");
             var all = frames.Select(frame => frame.Time).ToList();
             var times = all.Where(time => !IsShownAgain(time - all[0], sourceTimes)).ToList();
             Assert.Equal(sourceTimes.Count, times.Count);
@@ -109,7 +110,8 @@ public static class HlsChecks
             }
             CheckFrameRate(sourceTimes, double.Parse(rendition.Attributes["FRAME-RATE"], CultureInfo.InvariantCulture));
 
-            var here = Boundaries(rendition, frames, mayBeHalved: rendition == OpeningOf(video));
+            var sourceKeys = rows["frame"].Index().Where(frame => frame.Item[0] == "1").Select(frame => frame.Index);
+            var here = Boundaries(rendition, frames, mayBeHalved: rendition == OpeningOf(video, copy), rendition == copy ? sourceKeys : []);
             Assert.Equal(boundaries ??= here, here);
         }
 
@@ -129,13 +131,14 @@ public static class HlsChecks
     /// </summary>
     private static async Task<(List<(double Time, bool IsKey)> Frames, double End)> FramesAsync(
         HlsTrack rendition,
-        (int Long, int Short) source
+        (int Long, int Short) source,
+        string profile
     )
     {
         const string Entries =
             "frame=key_frame,best_effort_timestamp_time:stream=profile,width,height,sample_aspect_ratio,pix_fmt,level,color_range";
         var rows = await SectionsAsync(rendition, "v:0", Entries);
-        CheckStream(rendition, source, rows["stream"].First());
+        CheckStream(rendition, source, profile, rows["stream"].First());
         var frames = rows["frame"].Select(fields => (Time: Number(fields[1]), IsKey: fields[0] == "1")).OrderBy(frame => frame.Time);
         return ([.. frames], frames.Last(frame => frame.IsKey).Time + SampleSeconds(rendition.Segments[^1].Content));
     }
@@ -164,7 +167,7 @@ public static class HlsChecks
     /// Checks that each segment has one key frame, an IDR at its start, and starts exactly where the previous durations end. The first
     /// segment of an opening can have another one exactly in its middle (ADR 34).
     /// </summary>
-    private static List<(double Start, int Frames)> Boundaries(HlsTrack rendition, List<(double Time, bool IsKey)> frames, bool mayBeHalved)
+    private static List<(double Start, int Frames)> Boundaries(HlsTrack rendition, List<(double Time, bool IsKey)> frames, bool mayBeHalved, IEnumerable<int> copiedKeys)
     {
         Assert.All(rendition.Segments, segment => Assert.Equal(5, FirstSlice(segment.Content)));
         var keys = Enumerable.Range(0, frames.Count).Where(i => frames[i].IsKey).ToList();
@@ -177,7 +180,7 @@ public static class HlsChecks
         }
 
         var middles = starts.Zip([.. starts.Skip(1), frames.Count], (start, end) => (start + end) / 2).ToList();
-        var others = keys.Except(starts).Except(mayBeHalved && starts.Count >= 5 ? middles.Take(1) : []).ToList();
+        var others = keys.Except(starts).Except(copiedKeys).Except(mayBeHalved ? middles.Take(1) : []).ToList();
         Assert.True(others is [], $"{rendition.Name} has key frames within segments: {string.Join(", ", others)}");
 
         return [.. starts.Zip([.. starts.Skip(1), frames.Count], (start, end) => (StartOf(start), end - start))];
@@ -186,19 +189,24 @@ public static class HlsChecks
     }
 
     /// <summary>Returns the rendition that an opening would have: of several, the smallest from 360p up, or else the largest.</summary>
-    private static HlsTrack? OpeningOf(HlsVideo video)
+    /// <param name="copy">Never the opening. If its first segment is long, the smallest rendition is.</param>
+    private static HlsTrack? OpeningOf(HlsVideo video, HlsTrack? copy)
     {
-        var renditions = video.Video.OrderBy(ShortSide).ToList();
-        return renditions.Count > 1 ? renditions.Find(rendition => ShortSide(rendition) >= 360) ?? renditions[^1] : null;
-
-        static int ShortSide(HlsTrack rendition) => Size(rendition.Attributes["RESOLUTION"].Replace('x', ',')).Short;
+        var renditions = video.Video.Where(rendition => rendition != copy).OrderBy(ShortSide).ToList();
+        var hasOpening = copy is null ? renditions is [{ Segments.Count: >= 5 }, _, ..] : copy.Seconds > 24;
+        return !hasOpening ? null
+            : copy?.Segments[0].Seconds > 6.6 ? renditions[0]
+            : renditions.Find(rendition => ShortSide(rendition) >= 360) ?? renditions[^1];
     }
 
-    private static void CheckStream(HlsTrack rendition, (int Long, int Short) source, string[] fields)
+    private static int ShortSide(HlsTrack rendition) => Size(rendition.Attributes["RESOLUTION"].Replace('x', ',')).Short;
+
+    private static void CheckStream(HlsTrack rendition, (int Long, int Short) source, string profile, string[] fields)
     {
-        Assert.Equal(["High", .. rendition.Attributes["RESOLUTION"].Split('x'), "1:1", "yuv420p"], fields[..5]);
+        Assert.Equal([profile, .. rendition.Attributes["RESOLUTION"].Split('x'), "1:1", "yuv420p"], fields[..5]);
         Assert.Equal("tv", fields[6]);
-        Assert.Equal($"avc1.6400{int.Parse(fields[5], CultureInfo.InvariantCulture):x2}", rendition.Attributes["CODECS"].Split(',')[0]);
+        var code = profile switch { "Constrained Baseline" => "42c0", "Main" => "4d40", _ => "6400" };
+        Assert.Equal($"avc1.{code}{int.Parse(fields[5], CultureInfo.InvariantCulture):x2}", rendition.Attributes["CODECS"].Split(',')[0]);
         var size = Size($"{fields[1]},{fields[2]}");
         Assert.True(size.Long <= Math.Max(2, source.Long) && size.Short <= Math.Max(2, source.Short), $"{size} is larger than {source}");
     }

@@ -184,6 +184,16 @@ public static class Sources
         return path;
     }
 
+    /// <summary>Overwrites a video packet of an MP4, except its headers.</summary>
+    public static async Task<string> DamageAsync(string mp4, int packet)
+    {
+        const int HeaderBytes = 24;
+        var sizeAndStart = Array.ConvertAll((await Tool.ProbeAsync(mp4, "v", "packet=size,pos"))[packet].Split(','), int.Parse);
+        var content = await File.ReadAllBytesAsync(mp4);
+        content.AsSpan(sizeAndStart[1], sizeAndStart[0])[HeaderBytes..].Clear();
+        return await WriteAsync(content, "mp4");
+    }
+
     /// <summary>Writes a program that runs a line of shell script and then a tool on the PATH.</summary>
     public static async Task<string> WrapAsync(string tool, string script)
     {

@@ -1,3 +1,5 @@
+using VideoPlatform.Media.Boxes;
+
 namespace VideoPlatform.Media.Live.Tracks;
 
 /// <summary>Describes the coding of sound that a transport stream can carry: AAC or MPEG audio.</summary>
@@ -133,22 +135,4 @@ internal sealed record SoundCoding(byte Profile, int SampleRate, int Layout)
         bits.Read(4) is var index && index == 15 ? bits.Read(24)
         : index < _rates.Length ? _rates[index]
         : 0;
-
-    /// <summary>Reads bits. After the end it reads zeros.</summary>
-    private ref struct BitReader(ReadOnlySpan<byte> bytes)
-    {
-        private readonly ReadOnlySpan<byte> _bytes = bytes;
-        private int _at;
-
-        public int Read(int count)
-        {
-            var value = 0;
-            for (; count > 0; count--, _at++)
-            {
-                value = (value << 1) | (_at / 8 < _bytes.Length ? (_bytes[_at / 8] >> (7 - (_at % 8))) & 1 : 0);
-            }
-
-            return value;
-        }
-    }
 }

@@ -1,0 +1,58 @@
+namespace VideoPlatform.Media.Planning;
+
+/// <summary>
+/// Finds the key frames before which a video can be cut without encoding: earlier frames are shown before them, and later ones after.
+/// Whether they are IDR frames is checked during copying. Packets are added in decode order.
+/// </summary>
+internal sealed class GopIndex
+{
+    /// <summary>Minimum distance between recorded key frames. Limits memory for sources that have nothing else.</summary>
+    private const long SpacingTicks = VideoPlan.Timescale / 4;
+
+    private const int PeakSeconds = 6;
+
+    private long _latest = long.MinValue;
+    private bool _hasHidden;
+    private (long Ticks, long Bytes)? _window;
+    private long _peakBytes;
+
+    /// <summary>Presentation time of each key frame, and the number of frames and bytes before it.</summary>
+    public List<(long Ticks, int Frames, long Bytes)> Keys { get; } = [];
+
+    public int Frames { get; private set; }
+
+    public long Bytes { get; private set; }
+
+    public bool HasOpenGops { get; private set; }
+
+    /// <summary>Whether an edit list hides a frame that a shown one can depend on.</summary>
+    public bool NeedsHiddenFrames { get; private set; }
+
+    /// <summary>Returns the bit rate of the busiest six seconds, or that of a shorter video.</summary>
+    public double PeakKbps(double durationSeconds) => _peakBytes * 8 / 1000.0 / Math.Min(PeakSeconds, durationSeconds);
+
+    public void Add(long ticks, int bytes, bool isKey, bool isShown)
+    {
+        if (!isShown)
+        {
+            _hasHidden = true;
+            return;
+        }
+        NeedsHiddenFrames |= _hasHidden;
+        while (Keys.Count > 0 && ticks < Keys[^1].Ticks)
+        {
+            Keys.RemoveAt(Keys.Count - 1);
+            HasOpenGops = true;
+        }
+        if (isKey && ticks > _latest && (Keys.Count == 0 || ticks - Keys[^1].Ticks >= SpacingTicks))
+        {
+            Keys.Add((ticks, Frames, Bytes));
+        }
+        if (_window is not { } window || ticks - window.Ticks >= PeakSeconds * VideoPlan.Timescale)
+        {
+            _window = window = (ticks, Bytes);
+        }
+        (_latest, Frames, Bytes) = (Math.Max(_latest, ticks), Frames + 1, Bytes + bytes);
+        _peakBytes = Math.Max(_peakBytes, Bytes - window.Bytes);
+    }
+}
