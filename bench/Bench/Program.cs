@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Bench;
+using Bench.Quality;
 
 // ./bench/run NAME [--quick] runs one benchmark and prints its figures. The last line is NAME RATIO.
 Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new(StringComparer.Ordinal)
@@ -25,6 +26,8 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["large"] = LargeBench.RunAsync,
     ["crowd"] = CrowdBench.RunAsync,
     ["scale"] = ScaleBench.RunAsync,
+    ["quality"] = QualityBench.RunAsync,
+    ["copy"] = CopyBench.RunAsync,
     ["costs"] = CostsBench.RunAsync,
 };
 if (args is not [var name, ..] || !benches.TryGetValue(name, out var bench))

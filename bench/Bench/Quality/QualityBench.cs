@@ -1,0 +1,40 @@
+namespace Bench.Quality;
+
+/// <summary>Compares the bytes of the served renditions with those that a peer's recipe needs for the same quality.</summary>
+internal static class QualityBench
+{
+    /// <returns>The ratio by the less favourable metric.</returns>
+    public static async Task<double> RunAsync(Session session, CancellationToken ct)
+    {
+        using EngineRun engine = new(session.Scratch);
+        List<ClipCurves> clips = [];
+        Session.Print("first version over the peer recipe: bytes at equal SSIM and XPSNR, and CPU time");
+        foreach (var clip in await QualityClips.FindAsync(session, ct))
+        {
+            var curves = await ClipCurves.MeasureAsync(engine, clip, session.Scratch, ct);
+            clips.Add(curves);
+            Summarize(clip.Name, [curves]);
+            foreach (var (served, ssim, xpsnr) in curves.First[1].Renditions.Zip(curves.Ratios(at => at.Ssim), curves.Ratios(at => at.Xpsnr)))
+            {
+                Session.Print(
+                    $"  {served.Rendition, -6} {ssim:0.00} {xpsnr:0.00}; "
+                        + $"served: {served.Bytes} bytes, SSIM {served.Ssim:0.0} dB, XPSNR {served.Xpsnr:0.0} dB"
+                );
+            }
+        }
+
+        var chart = Path.Combine(QualityClips.Cache, "quality.svg");
+        await File.WriteAllTextAsync(chart, CurveChart.Draw(clips), ct);
+        Session.Print($"curves: {chart}");
+        return Summarize("geometric mean", clips);
+    }
+
+    private static double Summarize(string name, List<ClipCurves> clips)
+    {
+        var ssim = RateCurve.GeometricMean(clips.SelectMany(clip => clip.Ratios(point => point.Ssim)));
+        var xpsnr = RateCurve.GeometricMean(clips.SelectMany(clip => clip.Ratios(point => point.Xpsnr)));
+        var cpu = RateCurve.GeometricMean(clips.Select(clip => clip.CpuRatio));
+        Session.Print($"{name}: SSIM {ssim:0.000}, XPSNR {xpsnr:0.000}, CPU {cpu:0.00}");
+        return Math.Max(ssim, xpsnr);
+    }
+}
