@@ -104,12 +104,12 @@ public sealed class CopiedRenditionTests
     [Fact]
     public async Task A_long_first_GOP_does_not_delay_the_opening()
     {
-        var source = await ClipAsync("-g 8");
+        var source = await ClipAsync("-g 8 -s 640x360 -crf 45");
         var settings = _settings with { SegmentSeconds = 0.45, OpeningSegments = 8, DropsRungs = false };
-        var plan = await Pipeline.PlanAsync(source, settings with { Ladder = [new(72, 300), new(64, 200), new(24, 100)] });
+        var plan = await Pipeline.PlanAsync(source, settings with { Ladder = [new(360, 850), new(320, 700), new(120, 200)] });
         Assert.True(plan.CopiesTop);
-        Assert.Equal(["24p"], plan.Chunks[0].Renditions);
-        AssertRefused(await Pipeline.PlanAsync(source, settings with { Ladder = [new(72, 300), new(70, 200)], SegmentSeconds = 0.4 }), "delay");
+        Assert.Equal(["120p"], plan.Chunks[0].Renditions);
+        AssertRefused(await Pipeline.PlanAsync(source, settings with { Ladder = [new(360, 850), new(350, 800)] }), "delay");
     }
 
     private static void AssertRefused(MediaPlan plan, string reason)
