@@ -45,6 +45,7 @@ public static class StreamingApi
 
         // 4. Videos: READY versions, and what can be played before; kept up to date by events and comparison.
         builder.Services.AddSingleton<VideoCache>().AddSingleton<EarlyVideos>().AddSingleton<VideoEndpoints>().AddSingleton<ViewCounter>();
+        builder.Services.AddSingleton<SeekableEndpoints>().AddSingleton<WaitingRequests>();
         builder.Services.AddPeriodicService<ViewCounter>("view counts", TimeSpan.FromSeconds(5), (views, ct) => views.FlushAsync(ct));
         builder.Services.AddVideoEvents<VideoCacheUpdater>();
         builder.Services.AddHostedService(services => services.GetRequiredService<VideoCacheUpdater>());

@@ -43,4 +43,12 @@ public sealed class StreamingOptions
     /// </summary>
     [Range(1, 30)]
     public int PlaylistReadSeconds { get; set; } = 2;
+
+    /// <summary>Seconds that a request waits for a segment to be encoded. The gateway and hls.js give up after 10 s.</summary>
+    [Range(1, 8)]
+    public int SegmentWaitSeconds { get; set; } = 7;
+
+    /// <summary>Requests that can wait for segments. One video gets at most half of them.</summary>
+    [Range(2, 1_000_000)]
+    public int WaitingRequests { get; set; } = 1000;
 }

@@ -212,6 +212,11 @@ public static class Problems
         503,
         "The service is temporarily unavailable. Try again after Retry-After seconds."
     );
+    public static readonly Problem SegmentPending = new(
+        "segment-pending",
+        504,
+        "The segment is not encoded yet. Try again after Retry-After seconds."
+    );
     public static readonly Problem InsufficientStorage = new("insufficient-storage", 507, "The configured storage budget is used up.");
     public static readonly Problem StorageQuotaExceeded = new("storage-quota-exceeded", 507, "The account's storage quota is used up.");
 }

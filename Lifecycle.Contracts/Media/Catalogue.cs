@@ -149,6 +149,7 @@ public sealed record ConformanceReport(IReadOnlyList<ConformanceCheck> Checks)
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
 )]
+[JsonSerializable(typeof(VersionOutline))]
 [JsonSerializable(typeof(Catalogue))]
 [JsonSerializable(typeof(ConformanceReport))]
 public sealed partial class MediaJson : JsonSerializerContext;

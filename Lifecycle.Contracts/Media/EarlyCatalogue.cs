@@ -31,6 +31,10 @@ public sealed class EarlyCatalogue
         }
     }
 
+    /// <summary>Finds a segment, also after a missing one.</summary>
+    /// <param name="index"><see langword="null"/> for the initialization segment.</param>
+    public StoredObject? Find(string track, int? index) => _tracks.GetValueOrDefault(track)?.Find(index);
+
     /// <summary>Lists what can be played: each track up to its first missing segment. At least one segment must have been added.</summary>
     public Catalogue List(Extent extent)
     {
@@ -61,6 +65,8 @@ public sealed class EarlyCatalogue
         public bool HasBegun => _listed > 0;
 
         public Track Listed => first with { Segments = [.. Enumerable.Range(0, _listed).Select(index => _segments[index])] };
+
+        public StoredObject? Find(int? index) => index is { } at ? _segments.GetValueOrDefault(at)?.Object : first.Init;
 
         /// <summary>Leaves out segments that need another initialization segment, as those from another encoder can.</summary>
         public void Add(int index, Track part)

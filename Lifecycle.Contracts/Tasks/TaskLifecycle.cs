@@ -81,7 +81,7 @@ public static class TaskLifecycle
                     State.Leased,
                     Trigger.Preempted,
                     State.Runnable,
-                    "worker: paused, cancelled, shutting down, or a live session takes the slot; no attempt is spent",
+                    "worker: paused, cancelled, shutting down, a live session takes the slot, or viewers are served; no attempt is spent",
                     "workers poll"
                 ),
                 new(State.Leased, Trigger.LeaseExpired, State.Runnable, "task recovery: an attempt is spent", "workers poll"),

@@ -27,7 +27,7 @@ public sealed class PoolSlots(WorkerOptions options)
     }
 
     /// <summary>Slots held by tasks and live sessions.</summary>
-    public int Busy => Locked(() => Held);
+    public int Busy => Locked(() => Math.Min(Held, Total));
 
     public int Free => Total - Busy;
 
@@ -36,6 +36,9 @@ public sealed class PoolSlots(WorkerOptions options)
 
     /// <summary>Slots that no live session has reserved. Tasks can hold them.</summary>
     public int FreeForLive => Locked(() => Total - _live.Sum(session => session.Slots));
+
+    /// <summary>Whether a task that a viewer waits for may exceed the slots. It must not slow a live stream.</summary>
+    public bool AllowsExtra => Locked(() => _live.Count + _kept == 0);
 
     public bool IsIdle => Locked(() => _tasks.Count + _live.Count == 0);
 

@@ -25,7 +25,17 @@ public sealed partial class WorkLoop(
 
     private static readonly TimeSpan _leaveWithin = TimeSpan.FromSeconds(3);
 
+    /// <summary>How often a full worker looks for a task that a viewer waits for.</summary>
+    private static readonly TimeSpan _awaitedPoll = TimeSpan.FromMilliseconds(200);
+
     private readonly List<Task> _running = [];
+
+    /// <summary>The last run of each kind that began without a free slot (ADR 54).</summary>
+    private readonly Dictionary<TaskKind, Task> _extra = new()
+    {
+        [TaskKind.Chunk] = Task.CompletedTask,
+        [TaskKind.Audio] = Task.CompletedTask,
+    };
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -72,10 +82,26 @@ public sealed partial class WorkLoop(
         _running.RemoveAll(run => run.IsCompleted);
         var (changed, news) = (slots.Changed, pace.Change); // read before the count and the claim, so that no change is missed
         var free = slots.FreeForTasks;
+        ClaimRoom room = new(free, slots.Total, transcoder.MaxConcurrent)
+        {
+            Encoders = [.. fitness.Encoders, .. fitness.AudioEncoders],
+            Extra = slots.AllowsExtra ? [.. _extra.Where(run => run.Value.IsCompleted).Select(run => run.Key)] : [],
+        };
         if (free <= 0)
         {
             notifications.SetFull(true);
-            await changed.WaitAsync(ct);
+            if (
+                fitness.Fault is null
+                && room.Extra.Count > 0
+                && await IsAnyAwaitedAsync(ct)
+                && await ClaimAsync(room, ct) is { Task: { } awaited }
+            )
+            {
+                Start(awaited, free, ct);
+                return;
+            }
+
+            await Task.WhenAny(changed, Task.Delay(_awaitedPoll, time, ct));
             return;
         }
 
@@ -87,12 +113,11 @@ public sealed partial class WorkLoop(
         }
 
         notifications.SetFull(false);
-        ClaimRoom room = new(free, slots.Total, transcoder.MaxConcurrent) { Encoders = [.. fitness.Encoders, .. fitness.AudioEncoders] };
         var claim = await ClaimAsync(room, ct);
         notifications.Claimed();
         if (claim.Task is { } task)
         {
-            _running.Add(PoolSlots.Run(slots.Begin(task.Slots, task.Priority, ct), slot => runner.RunAsync(task, slot.Stop)));
+            Start(task, free, ct);
             return;
         }
 
@@ -105,6 +130,27 @@ public sealed partial class WorkLoop(
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(ct);
         await Task.WhenAny(notifications.WaitAsync(wait, waiting.Token), changed, news);
         await waiting.CancelAsync(); // an abandoned wait would consume the next permit
+    }
+
+    private void Start(ClaimedTask task, int free, CancellationToken ct)
+    {
+        _running.Add(PoolSlots.Run(slots.Begin(task.Slots, task.Priority, ct), slot => runner.RunAsync(task, slot.Stop)));
+        if (task.Slots > free)
+        {
+            _extra[task.Kind] = _running[^1];
+        }
+    }
+
+    private async Task<bool> IsAnyAwaitedAsync(CancellationToken ct)
+    {
+        try
+        {
+            return await queue.IsAnyAwaitedAsync(ct);
+        }
+        catch (Exception exception) when (exception is System.Data.Common.DbException || Outages.IsOutage(exception))
+        {
+            return false; // heartbeats and claims report it
+        }
     }
 
     private async Task<ClaimResult> ClaimAsync(ClaimRoom room, CancellationToken ct)

@@ -6,7 +6,13 @@ using VideoPlatform.Media.Encoders;
 namespace Processing.Worker.Tasks;
 
 /// <summary>A task's committed result. The lease token is part of its files' keys.</summary>
-public sealed record TaskOutput<T>(long LeaseToken, T Result);
+public sealed record TaskOutput<T>(long LeaseToken, T Result)
+{
+    /// <summary>The tokens of files that other runs have stored, by name.</summary>
+    public IReadOnlyDictionary<string, long>? OtherLeases { get; init; }
+
+    public long LeaseOf(MediaFile file) => OtherLeases?.GetValueOrDefault(file.Name, LeaseToken) ?? LeaseToken;
+}
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
@@ -59,8 +65,19 @@ public sealed class TaskFiles(TaskOutcomes outcomes, ObjectStore objects, Worker
             .ToList();
         return Conformance.SameInit([.. chunks.Select(chunk => chunk.Result)]) is { Passed: false } check
             ? throw new ChunksDifferException(check.Detail)
-            : new(chunks, (await ReadAsync(task, TaskKind.Audio, TaskJson.Default.TaskOutputAudioResult, ct)).SingleOrDefault());
+            : new(chunks, Join(await ReadAsync(task, TaskKind.Audio, TaskJson.Default.TaskOutputAudioResult, ct)));
     }
+
+    private static TaskOutput<AudioResult>? Join(IReadOnlyList<TaskOutput<AudioResult>> parts) =>
+        parts.Count < 2
+            ? parts.SingleOrDefault()
+            : new(parts[0].LeaseToken, AudioResult.Join([.. parts.Select(part => part.Result)]))
+            {
+                OtherLeases = parts
+                    .SelectMany(part => part.Result.Files, (part, file) => (file.Name, part.LeaseToken))
+                    .DistinctBy(entry => entry.Name)
+                    .ToDictionary(),
+            };
 
     /// <summary>
     /// Downloads tracks into <paramref name="folder"/>, under the file names of <see cref="MuxArguments"/>. An initialization segment
@@ -75,7 +92,7 @@ public sealed class TaskFiles(TaskOutcomes outcomes, ObjectStore objects, Worker
                 context,
                 Path.Combine(folder, MuxArguments.VideoInput),
                 tracks.Chunks.SelectMany(
-                    (chunk, i) => chunk.Result.Renditions[0].Files.Skip(i == 0 ? 0 : 1).Select(file => (file, chunk.LeaseToken))
+                    (chunk, i) => chunk.Result.Renditions[0].Files.Skip(i == 0 ? 0 : 1).Select(file => (file, chunk.LeaseOf(file)))
                 )
             );
         }
@@ -87,7 +104,7 @@ public sealed class TaskFiles(TaskOutcomes outcomes, ObjectStore objects, Worker
             await DownloadAsync(
                 context,
                 Path.Combine(folder, MuxArguments.AudioInput(plan, track)),
-                files.Select(file => (file, audio.LeaseToken))
+                files.Select(file => (file, audio.LeaseOf(file)))
             );
         }
     }

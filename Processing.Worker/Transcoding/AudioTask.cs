@@ -4,7 +4,7 @@ using Processing.Worker.Tasks;
 
 namespace Processing.Worker.Transcoding;
 
-/// <summary>Encodes all audio tracks, each over its whole length. Players can load the first segments while it continues.</summary>
+/// <summary>Encodes a part of all audio tracks. Players can load the very first segments while it continues.</summary>
 public sealed partial class AudioTask(
     SourceCache sources,
     TaskFiles files,
@@ -22,12 +22,15 @@ public sealed partial class AudioTask(
         await faults.PassAsync(FaultPoint.TaskAudio, ct);
         HashSet<string> stored = new(StringComparer.Ordinal);
         var offered = 0;
-        var result = await encoder.EncodeAsync(
-            plan.Result,
+        var all = OutlineBuilder.AudioTasks(plan.Result);
+        var range = all.Single(each => all.Count == 1 || each.Ordinal == task.Ordinal).Part;
+        var result = await encoder.EncodePartAsync(
+            plan.Result.Awaited(task.IsAwaited),
+            range,
             source.File,
             scratch,
             progress,
-            task.Job == JobKind.Ingest ? new SegmentOffer(OfferAsync) : null,
+            task.Job == JobKind.Ingest && range.FirstSegment == 0 ? new SegmentOffer(OfferAsync) : null,
             ct
         );
         await files.PutAsync(context, result.Files.Where(file => !stored.Contains(file.Name)));
@@ -35,7 +38,7 @@ public sealed partial class AudioTask(
         await faults.PassAsync(FaultPoint.TaskBeforeCommit, ct);
         var output = JsonSerializer.Serialize(new(task.LeaseToken, result), TaskJson.Default.TaskOutputAudioResult);
         var rest = result.Tracks.Select(track => track with { Segments = [.. track.Segments.Skip(offered)] });
-        var early = context.Describe(plan.Result).Early(offered, rest.Where(track => track.Segments.Count > 0));
+        var early = context.Describe(plan.Result).Early(range.FirstSegment + offered, rest.Where(track => track.Segments.Count > 0));
         return await outcomes.CompletePartAsync(task, output, early, ct);
 
         async Task<bool> OfferAsync(int first, IReadOnlyList<TrackPart> parts, CancellationToken stop)

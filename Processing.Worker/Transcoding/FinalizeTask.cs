@@ -27,8 +27,8 @@ public sealed class FinalizeTask(
 
         // Maps each file name, which is unique in a version, to the lease token under which the file is stored.
         var leases = chunks
-            .SelectMany(chunk => chunk.Result.Files, (chunk, file) => (file.Name, chunk.LeaseToken))
-            .Concat(audio?.Result.Files.Select(file => (file.Name, audio.LeaseToken)) ?? [])
+            .SelectMany(chunk => chunk.Result.Files, (chunk, file) => (file.Name, LeaseToken: chunk.LeaseOf(file)))
+            .Concat(audio?.Result.Files.Select(file => (file.Name, LeaseToken: audio.LeaseOf(file))) ?? [])
             .Concat(storyboard is null ? [] : [(storyboard.Sprite.Name, task.LeaseToken)])
             .Concat(plan.Files.Select(file => (file.Name, planned.LeaseToken)))
             .DistinctBy(entry => entry.Name)

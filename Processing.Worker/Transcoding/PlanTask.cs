@@ -20,6 +20,9 @@ public sealed class PlanTask(
     /// <summary>Cost of encoding one second of audio, in the unit of <see cref="ChunkPlan.Cost"/>.</summary>
     private const double AudioCostPerSecond = 0.8;
 
+    /// <summary>36 s of audio take less time to encode than a chunk in one small rendition, for which a viewer waits anyway.</summary>
+    private const int AudioPartSegments = 6;
+
     public async Task<RunEnd> RunAsync(TaskContext context)
     {
         var (task, scratch, progress, ct) = context;
@@ -33,17 +36,21 @@ public sealed class PlanTask(
         };
         // Viewers have the old version until a later one is complete, so that needs no opening.
         settings = settings with { Range = task.Range, OpeningSegments = task.Edit is null ? settings.OpeningSegments : 0 };
+        var isSeekable = task is { Job: JobKind.Ingest, Edit: null };
+        settings = settings with { AudioPartSegments = isSeekable ? AudioPartSegments : 0 };
         var plan = await planner.PlanAsync(source.File, scratch, settings, progress, ct);
         await digest.AfterPlanAsync(task, plan, source.File, ct);
         await files.PutAsync(context, plan.Files);
         await faults.PassAsync(FaultPoint.TaskBeforeCommit, ct);
         var output = JsonSerializer.Serialize(new(task.LeaseToken, plan), TaskJson.Default.TaskOutputMediaPlan);
-        return await outcomes.CompletePlanAsync(task, output, Work(plan, task.Job), ct);
+        var work = Work(plan, task.Job) with { Outline = isSeekable ? OutlineBuilder.Build(plan, task.Version) : null };
+        return await outcomes.CompletePlanAsync(task, output, work, ct);
     }
 
     private static PlannedWork Work(MediaPlan plan, JobKind kind)
     {
         var slots = plan.Video?.Renditions.Max(each => TranscodeFormats.SlotsOf(each.Encoding.Codec, (long)each.Width * each.Height));
+        var audio = OutlineBuilder.AudioTasks(plan);
         return new(
             [.. plan.Chunks.Select(chunk => chunk.Cost)],
             plan.NeedsAudioTask ? AudioCostPerSecond * plan.DurationSeconds * plan.Audio.Count : null,
@@ -51,7 +58,8 @@ public sealed class PlanTask(
             kind == JobKind.Ingest ? JsonSerializer.Serialize(plan.Source, TaskJson.Default.SourceInfo) : null
         )
         {
-            HasOpening = plan.HasOpening,
+            AudioOrdinals = [.. audio.Select(each => each.Ordinal)],
+            NeedsLaterWorker = plan.NeedsLaterWorker || audio.Count > 1,
             VideoEncoders = [.. plan.Video?.Renditions.Select(each => each.Encoding.Codec).Distinct() ?? []],
             AudioEncoders = [plan.Settings.AudioCodec],
         };

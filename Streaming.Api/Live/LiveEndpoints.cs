@@ -24,31 +24,33 @@ internal sealed class LiveEndpoints(
         // OpenAPI has one entry per path, so these descriptions cover videos too.
         const string Early = "`1`: also answer while the video is still being processed, with what can be played so far.";
         ParameterDoc early = new("early", "query", Early, Values: ["1"]);
+        const string Seekable = "`1`: list the whole length of a video that is still being processed, and wait for a missing segment.";
+        ParameterDoc seekable = new("seekable", "query", Seekable, Values: ["1"]);
         ParameterDoc entitlement = new("entitlement", "query", "Required for live streams with restricted access.");
         BodyDoc playlist = new("application/vnd.apple.mpegurl", typeof(string));
         var stream = routes.MapGroup($"/stream/{{id:{StreamIdConstraint.Name}}}");
         stream
             .MapRead("/manifest", MultivariantAsync)
             .Describe("getMultivariantPlaylist", "Get the multivariant playlist")
-            .Reads(entitlement, StreamingDocument.Token, early)
+            .Reads(entitlement, StreamingDocument.Token, early, seekable)
             .Returns(200, "The playlist (RFC 8216). Its URLs are relative, so the request must not end with a slash.", playlist);
         stream
             .MapRead("/manifest.m3u8", MultivariantAsync)
             .Describe("getMultivariantPlaylistFile", "Get the multivariant playlist, for players that choose HLS by the extension")
-            .Reads(entitlement, StreamingDocument.Token, early)
+            .Reads(entitlement, StreamingDocument.Token, early, seekable)
             .Returns(200, "The same playlist as without the extension.", playlist);
         stream
             .MapRead("/manifest/{track}", MediaPlaylistAsync)
             .Describe("getMediaPlaylist", "Get a track's playlist")
-            .Reads(entitlement, StreamingDocument.Token, early)
+            .Reads(entitlement, StreamingDocument.Token, early, seekable)
             .Returns(200, "The segments of a video, or the latest ones of a live stream.", playlist);
         stream
             .MapRead("/segment/{segmentId}", SegmentAsync)
             .Describe("getSegment", "Get a segment")
-            .Reads(entitlement, StreamingDocument.Token, Parameters.Range)
+            .Reads(entitlement, StreamingDocument.Token, seekable, Parameters.Range)
             .Header("If-Match", "The ETag that the segment must have.")
             .Returns(200, "The segment. It never changes, so it can be cached without limit. Ranges are supported (206).", new("video/mp4"))
-            .Fails(Problems.PreconditionFailed, Problems.RangeNotSatisfiable);
+            .Fails(Problems.PreconditionFailed, Problems.RangeNotSatisfiable, Problems.SegmentPending);
     }
 
     private async Task MultivariantAsync(HttpContext context)

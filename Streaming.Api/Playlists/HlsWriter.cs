@@ -50,7 +50,9 @@ public static class HlsWriter
             return audio is [var only, ..] ? $"{text}{Variant(only, [])}{group}\nmanifest/{presentation.Prefix}{only.Name}{query}\n" : null;
         }
 
-        var first = video.Find(track => Math.Min(track.Video!.Width, track.Video.Height) <= FirstVariantShortSide) ?? video[^1];
+        var first = video.Find(track => track.Name == presentation.FirstVariant)
+            ?? video.Find(track => Math.Min(track.Video!.Width, track.Video.Height) <= FirstVariantShortSide)
+            ?? video[^1];
         foreach (var track in video.OrderBy(track => track != first))
         {
             text.Append(Variant(track, audio)).Append(track.Video?.FrameRate is { } rate ? $",FRAME-RATE={rate:0.000}" : "").Append(group);

@@ -7,6 +7,9 @@ public enum PresentationKind
     /// <summary>A video that is still being encoded, or whose encoding has failed. It is played from its beginning.</summary>
     Early,
 
+    /// <summary>The whole length of a video that is still being encoded. Requests for missing segments wait.</summary>
+    Seekable,
+
     /// <summary>A sliding window, played near its end.</summary>
     Live,
 }
@@ -22,6 +25,9 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
 
     /// <summary>Precedes the names of media playlists, so that a player stays with its version. Empty for the first version.</summary>
     public string Prefix { get; init; } = "";
+
+    /// <summary>The rendition that players should start with, if it is not the usual one.</summary>
+    public string? FirstVariant { get; init; }
 
     /// <summary>Returns what a viewer's token allows, with the token in every address.</summary>
     public Presentation For(PlaybackGrant grant) =>

@@ -22,6 +22,12 @@ internal sealed partial class EarlyVideo(
     private EarlyPosition _position = EarlyPosition.Nothing;
     private EarlyCatalogue _published = new();
     private volatile ServedVideo? _known;
+    private volatile SeekableView? _seekable;
+
+    /// <summary>The whole length, or <see langword="null"/> if the last read has found no plan that viewers can use.</summary>
+    public SeekableView? Seekable => _seekable;
+
+    public TimeSpan Age => _reads.Age;
 
     /// <summary>What the last read has found, or <see langword="null"/> if nothing can be played.</summary>
     public ServedVideo? Known => _known;
@@ -37,9 +43,21 @@ internal sealed partial class EarlyVideo(
     private async Task<VideoState?> LoadAsync(CancellationToken ct)
     {
         var row = await retries.ExecuteAsync(async within => await store.EarlyAsync(id, _position, within), ct);
+        var planned = row is { HasOutline: true, State: not VideoState.Ready } ? await PlannedAsync(row.Position.JobId, ct) : null;
         Apply(row);
+        if (planned != _seekable?.Video || row?.Added.Count > 0)
+        {
+            planned?.Update(_published);
+        }
+
+        _seekable = planned is null ? null : new(planned, row!.State, row.Private);
         return row?.State;
     }
+
+    private async Task<SeekableVideo?> PlannedAsync(Guid jobId, CancellationToken ct) =>
+        _seekable?.Video is { } known && known.JobId == jobId ? known
+        : await retries.ExecuteAsync(async within => await store.OutlineAsync(jobId, within), ct) is { } outline ? new(jobId, outline)
+        : null;
 
     private VideoState? NotRead(Exception exception)
     {

@@ -54,12 +54,41 @@ public sealed class EarlyVideos(
         return early.Known is { } known ? new(known, null, known.From.Private) : await videos.FindAsync(videoId, ct);
     }
 
+    /// <param name="maxAge">How old the last read may be.</param>
+    /// <returns><see langword="null"/> if the video is unknown, not planned yet, or READY.</returns>
+    internal async ValueTask<SeekableView?> FindSeekableAsync(Guid videoId, TimeSpan maxAge, CancellationToken ct)
+    {
+        if (!_early.TryGetValue(videoId, out var early))
+        {
+            if ((await videos.FindAsync(videoId, ct)).Problem?.StatusCode != Status409Conflict)
+            {
+                return null;
+            }
+
+            early = Open(videoId);
+        }
+
+        if ((early.Age >= maxAge || early.Seekable is null) && await early.ReadAsync().WaitAsync(ct) == VideoState.Ready)
+        {
+            Forget(videoId);
+        }
+
+        // The cached refusal can be older than a read that has found the video READY.
+        var view = early.Seekable;
+        if (view is null)
+        {
+            videos.Invalidate(videoId);
+        }
+
+        return view;
+    }
+
     /// <summary>Removes a deleted video and its segments.</summary>
     public void Delete(Guid videoId)
     {
-        if (_early.TryRemove(videoId, out var early) && early.Known is { } known)
+        if (_early.TryRemove(videoId, out var early))
         {
-            segments.Remove(known.Keys);
+            segments.Remove(early.Seekable?.Video.Keys ?? early.Known?.Keys ?? []);
         }
     }
 
@@ -68,7 +97,10 @@ public sealed class EarlyVideos(
 
     private EarlyVideo Open(Guid videoId)
     {
-        if (_early.Count >= MaxVideos || _early.Values.Sum(each => each.Known?.Weight ?? 0) > MaxWeight)
+        if (
+            _early.Count >= MaxVideos
+            || _early.Values.Sum(each => (each.Known?.Weight ?? 0) + (each.Seekable?.Video.Weight ?? 0)) > MaxWeight
+        )
         {
             _early.Clear(); // they can be read again from the database
         }

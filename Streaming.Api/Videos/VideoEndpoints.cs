@@ -9,7 +9,14 @@ namespace Streaming.Api.Videos;
 /// playback token, a private video is answered like an unknown one. Playlists with <c>?early=1</c>, and the segments in them, are served
 /// before the video is READY.
 /// </summary>
-public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, PlaybackAccess access, ObjectAnswer objects, ViewCounter views)
+public sealed class VideoEndpoints(
+    VideoCache videos,
+    EarlyVideos early,
+    SeekableEndpoints seekable,
+    PlaybackAccess access,
+    ObjectAnswer objects,
+    ViewCounter views
+)
 {
     public void Map(IEndpointRouteBuilder routes)
     {
@@ -68,6 +75,11 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
             Func<HttpContext, bool>? canBeEarly = null
         ) => group.MapRead(pattern, async context =>
             {
+                if (canBeEarly is not null && context.Request.Query["seekable"] == "1" && await seekable.TrySendAsync(context))
+                {
+                    return;
+                }
+
                 var answer =
                     !Guid.TryParseExact(context.RouteValue("videoId"), "D", out var videoId) ? VideoCache.Unknown
                     : canBeEarly?.Invoke(context) == true
@@ -118,6 +130,8 @@ public sealed class VideoEndpoints(VideoCache videos, EarlyVideos early, Playbac
 
         return answer.Problem!.ExecuteAsync(context);
     }
+
+    internal static Task RefuseAsUnknownAsync(HttpContext context) => RefuseAsync(context, VideoCache.Unknown);
 
     private Task SendManifestAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant) =>
         SendManifestAsync(context, video, grant, video.Multivariant(grant));

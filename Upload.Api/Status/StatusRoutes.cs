@@ -7,6 +7,7 @@ namespace Upload.Api.Status;
 /// <summary>A video's state at one moment.</summary>
 /// <param name="Progress">Completed share of the processing, 0 to 1.</param>
 /// <param name="Playable">The address of a playlist that plays before the video is READY. Present while there is one.</param>
+/// <param name="Seekable">The address of a playlist of the whole length, from the plan until the video is READY.</param>
 public sealed record StatusBody(
     [property: JsonPropertyName("videoId")] Guid VideoId,
     string State,
@@ -14,7 +15,8 @@ public sealed record StatusBody(
     double Progress,
     string? Category,
     string? Reason,
-    string? Playable
+    string? Playable,
+    string? Seekable
 );
 
 [JsonSourceGenerationOptions(
@@ -113,7 +115,8 @@ public static class StatusRoutes
             Math.Round(status.Progress, 4),
             status.FailureCategory,
             status.FailureReason,
-            status.IsPlayable ? VideoAddresses.Early(id, context.Request, query) : null
+            status.IsPlayable ? VideoAddresses.Early(id, context.Request, query) : null,
+            status.IsSeekable ? VideoAddresses.Seekable(id, context.Request, query) : null
         );
         return PlainJson.Answer(body, StatusJson.Default.StatusBody);
     }

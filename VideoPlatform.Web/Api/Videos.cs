@@ -29,6 +29,7 @@ public sealed record Video
     public IReadOnlyList<VideoWarning> Warnings { get; init; } = [];
     public Playback? Playback { get; init; }
     public string? Playable { get; init; }
+    public string? Seekable { get; init; }
     public string? Poster { get; init; }
     public string? Storyboard { get; init; }
     public IReadOnlyList<DownloadInfo> Downloads { get; init; } = [];
@@ -48,7 +49,7 @@ public sealed record Video
     public string? Token => Playback?.Hls.Split("token=") is [_, var token] ? token : null;
 
     /// <summary>The playlist, if the video can be played: also while it is being processed.</summary>
-    public string? Source => Playable ?? (IsReady ? Playback?.Hls ?? $"/stream/{Id}/manifest" : null);
+    public string? Source => Seekable ?? Playable ?? (IsReady ? Playback?.Hls ?? $"/stream/{Id}/manifest" : null);
 
     public string Name => Title is { Length: > 0 } ? Title : Filename ?? "Untitled";
 

@@ -4,6 +4,7 @@ import 'media-chrome';
 import 'media-chrome/menu';
 import { beacon } from './player/beacon.ts';
 import { chapters } from './player/chapters.ts';
+import { isEarly, seekable } from './player/early.ts';
 import { failures } from './player/failures.js';
 import { keys } from './player/keys.js';
 import { moments } from './player/moments.ts';
@@ -33,6 +34,7 @@ function prepare(player) {
   moments(player, video);
   next(player, video);
   quality(player, video);
+  seekable(video);
   beacon(player, video);
   if (video.autoplay) startsAlone(video, () => show('muted'));
 
@@ -51,7 +53,6 @@ function prepare(player) {
 
 /** A video that began to play while it was processed goes on with the finished version, which has every quality. */
 function finish(player, video, reload) {
-  const isEarly = source => source.includes('early=1');
   player.addEventListener('fresh', ({ detail }) => {
     const next = detail.querySelector('hls-video');
     const source = next.getAttribute('src');

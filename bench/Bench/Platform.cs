@@ -11,6 +11,7 @@ using Lifecycle.Store.Objects;
 using Lifecycle.Store.Outbox;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Uploads;
+using Lifecycle.Store.Videos;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -253,6 +254,7 @@ public sealed class Platform : IAsyncDisposable
             .AddRabbitMQ("messaging")
             .AddS3("storage", bucket => builder.Services.AddSingleton(new Bucket(bucket)));
         builder.Services.AddUploadStore().AddTaskStore().AddEdgeStore().AddChunkUploadStore().AddObjectCleanup().AddOutboxRelay();
+        builder.Services.AddVideoStore();
         _member = builder.Build();
         await _member.StartAsync(ct);
         return _member.Services;

@@ -11,6 +11,7 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["shapes"] = TranscodeBench.ShapesAsync,
     ["first-frame"] = FirstFrameBench.RunAsync,
     ["opening"] = FirstFrameBench.OpeningAsync,
+    ["seek"] = SeekBench.RunAsync,
     ["segments"] = SegmentsBench.RunAsync,
     ["private"] = PrivateBench.RunAsync,
     ["live"] = LiveBench.RunAsync,

@@ -6,32 +6,37 @@ using VideoPlatform.Media.Planning;
 namespace VideoPlatform.Media;
 
 /// <summary>Offers finished segments to players while others are still being encoded.</summary>
-/// <param name="first">The index of the first of them in each track.</param>
+/// <param name="first">The index of the first of them in the part.</param>
 /// <param name="parts">One for each track, all with the same number of segments.</param>
 /// <returns><see langword="false"/> if this was not possible now. The same segments are then offered again, with later ones.</returns>
 public delegate Task<bool> SegmentOffer(int first, IReadOnlyList<TrackPart> parts, CancellationToken ct);
 
-/// <summary>The audio task: encodes each track as a whole, because audio encoded in chunks has audible gaps.</summary>
+/// <summary>The audio task: encodes one <see cref="AudioPart"/> of all tracks.</summary>
 public sealed class AudioEncoder(FfmpegRunner ffmpeg)
 {
-    /// <summary>The opening is encoded twice, so it is at most this part of the sound.</summary>
-    private const double MaxOpeningPart = 0.08;
-
-    /// <summary>The encoder looks two frames ahead. With this much more sound, the opening has its final bytes.</summary>
-    private const double OpeningMarginSeconds = 0.5;
-
     /// <summary>
     /// Leaves most of the cores to the picture's first segment, which needs several times as long as the sound's. It lasts for the whole
-    /// track, because an unprivileged process cannot raise its priority again.
+    /// part, because an unprivileged process cannot raise its priority again.
     /// </summary>
     private const int NicenessBesideOpening = FfmpegSandbox.DefaultNiceness + 5;
+
+    /// <summary>Encodes the whole length as one part.</summary>
+    public Task<AudioResult> EncodeAsync(
+        MediaPlan plan,
+        SourceFile source,
+        string scratchDir,
+        IProgress<double>? progress,
+        SegmentOffer? offer,
+        CancellationToken ct
+    ) => EncodePartAsync(plan, AudioPart.Whole, source, scratchDir, progress, offer, ct);
 
     /// <param name="source">The source, or the normalized file if the plan has one.</param>
     /// <param name="scratchDir">Existing directory for the result's files.</param>
     /// <param name="offer">Called while the encoding continues, or <see langword="null"/>. The result has all segments.</param>
     /// <exception cref="MediaFailureException">See the failure's category.</exception>
-    public async Task<AudioResult> EncodeAsync(
+    public async Task<AudioResult> EncodePartAsync(
         MediaPlan plan,
+        AudioPart range,
         SourceFile source,
         string scratchDir,
         IProgress<double>? progress,
@@ -39,13 +44,13 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         CancellationToken ct
     )
     {
-        var offered = offer is null ? 0 : await OfferOpeningAsync(plan, source, scratchDir, offer, ct);
+        var offered = 0;
         if (plan.Layout is not null && !source.IsComplete && await Mp4Index.FetchAsync(source, ct) is { } index)
         {
-            await source.FetchSamplesAsync(index.AudioRanges(), ct);
+            await source.FetchSamplesAsync(index.AudioRanges(AudioPart.SeekSeconds(plan, range.StartTicks), range.UntilSeconds(plan)), ct);
             try
             {
-                return await EncodeAllAsync(plan, source, scratchDir, progress, offer is null ? null : CountAsync, offered, ct);
+                return await EncodeAllAsync(plan, range, source, scratchDir, progress, offer is null ? null : CountAsync, offered, ct);
             }
             catch (MediaFailureException failure) when (failure.Failure.Category != FailureCategory.Timeout)
             {
@@ -56,11 +61,11 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         await source.FetchAllAsync(ct);
         try
         {
-            return await EncodeAllAsync(plan, source, scratchDir, progress, offer, offered, ct);
+            return await EncodeAllAsync(plan, range, source, scratchDir, progress, offer, offered, ct);
         }
         catch (MediaFailureException failure) when (FfmpegFailures.HasChangedAudio(failure.Failure))
         {
-            return await EncodeChangingAsync(plan, source, scratchDir, progress, ct);
+            return await EncodeChangingAsync(plan, range, source, scratchDir, progress, ct);
         }
 
         async Task<bool> CountAsync(int first, IReadOnlyList<TrackPart> parts, CancellationToken stop)
@@ -74,6 +79,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
     /// <summary>Encodes tracks that change their channels or rate. Only decoding shows that, so other sources do not pay for it.</summary>
     private async Task<AudioResult> EncodeChangingAsync(
         MediaPlan plan,
+        AudioPart range,
         SourceFile source,
         string scratchDir,
         IProgress<double>? progress,
@@ -84,7 +90,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
         try
         {
-            var (arguments, steady) = AudioArguments.Steady(plan, source.Path, Steady);
+            var (arguments, steady) = AudioArguments.Steady(plan, range, source.Path, Steady);
             var command = FfmpegCommand.Of(plan.Settings, arguments, workDir, source.Path);
             var messages = await ffmpeg.RunAsync(command with { OnLine = new FfmpegProgress("out_time_us", 1, 0, null).Accept }, ct);
             var path = Path.Combine(workDir, Steady);
@@ -92,7 +98,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
 
             // The first attempt's files can be published already, so these get other names.
             steady = steady with { Audio = [.. steady.Audio.Select(track => track with { Name = $"{track.Name}-{Steady}" })] };
-            var result = await EncodeAllAsync(steady, new(path), scratchDir, progress, offer: null, offered: 0, ct);
+            var result = await EncodeAllAsync(steady, range, new(path), scratchDir, progress, offer: null, offered: 0, ct);
             return result with
             {
                 Tracks = [.. result.Tracks.Zip(plan.Audio, (part, track) => part with { Name = track.Name })],
@@ -114,6 +120,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
 
     private async Task<AudioResult> EncodeAllAsync(
         MediaPlan plan,
+        AudioPart range,
         SourceFile source,
         string scratchDir,
         IProgress<double>? progress,
@@ -125,10 +132,11 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
         try
         {
+            var start = OutputClock.ShiftSeconds + VideoPlan.SecondsOf(range.StartTicks);
             var encoding = ffmpeg.RunAsync(
-                CommandOf(plan, source, workDir, null) with
+                CommandOf(plan, range, source, workDir) with
                 {
-                    OnLine = new FfmpegProgress("out_time_us", plan.DurationSeconds * 1e6, OutputClock.ShiftSeconds * 1e6, progress).Accept,
+                    OnLine = new FfmpegProgress("out_time_us", range.Seconds(plan) * 1e6, start * 1e6, progress).Accept,
                 },
                 ct
             );
@@ -138,7 +146,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
                 return new AudioResult { Tracks = [], Whole = await WholeAsync(plan, workDir, scratchDir, ct) };
             }
 
-            var splitting = SplitAsync(plan, workDir, scratchDir, encoding, offer, offered, ct);
+            var splitting = SplitAsync(plan, range, workDir, scratchDir, encoding, offer, offered, ct);
             // Both must end before the folders are removed. If ffmpeg fails, that also explains why its output is incomplete.
             await Task.WhenAll(encoding, splitting).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             var messages = await encoding;
@@ -150,83 +158,28 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         }
     }
 
-    private static FfmpegCommand CommandOf(MediaPlan plan, SourceFile source, string workDir, double? seconds)
+    private static FfmpegCommand CommandOf(MediaPlan plan, AudioPart range, SourceFile source, string workDir)
     {
         // Segments are published while ffmpeg runs, so it must fail at a hole, and not fill it with silence.
         string[] strictness = source.IsComplete ? [] : ["-xerror"];
-        return FfmpegCommand.Of(
+        var command = FfmpegCommand.Of(
             plan.Settings,
-            [.. strictness, .. AudioArguments.Build(plan, source.Path, seconds)],
+            [.. strictness, .. AudioArguments.Build(plan, range, source.Path)],
             workDir,
             source.Path
-        ) with
+        );
+        return command with
         {
-            Niceness = plan.HasOpening ? NicenessBesideOpening : FfmpegSandbox.DefaultNiceness,
+            Niceness = plan.HasOpening && range.FirstSegment == 0 ? NicenessBesideOpening : command.Niceness,
             // ffmpeg reports no progress while it decodes what a trim skips, which takes less than a tenth of its length.
             StallTimeout = TimeSpan.FromSeconds(plan.Settings.StallTimeoutSeconds + (plan.Settings.Range.Start / 10)),
         };
     }
 
-    /// <summary>Offers the first segments before the rest of the source is fetched.</summary>
-    /// <returns>The number of segments that were taken.</returns>
-    private async Task<int> OfferOpeningAsync(
-        MediaPlan plan,
-        SourceFile source,
-        string scratchDir,
-        SegmentOffer offer,
-        CancellationToken ct
-    )
-    {
-        var count = Math.Min(plan.Settings.OpeningSegments, (int)((plan.Layout?.SegmentEnds.Count ?? 0) * MaxOpeningPart));
-        if (count == 0 || source.IsComplete)
-        {
-            return 0;
-        }
-
-        // A viewer waits for the very first one.
-        var offered = await OfferUntilAsync(plan, source, scratchDir, offer, 0, 1, ct);
-        return offered is 0 || offered == count ? offered : await OfferUntilAsync(plan, source, scratchDir, offer, offered, count, ct);
-    }
-
-    /// <summary>Encodes the first <paramref name="count"/> segments, and offers those after the first <paramref name="offered"/>.</summary>
-    /// <returns>The number of segments that have been taken in all.</returns>
-    private async Task<int> OfferUntilAsync(
-        MediaPlan plan,
-        SourceFile source,
-        string scratchDir,
-        SegmentOffer offer,
-        int offered,
-        int count,
-        CancellationToken ct
-    )
-    {
-        await source.FetchAsync(plan.Layout!.RangesOf(count), ct);
-        var workDir = FfmpegRunner.CreateWorkDir(scratchDir);
-        try
-        {
-            var seconds = VideoPlan.SecondsOf(plan.Video!.Segments[count].Start) + OpeningMarginSeconds;
-            if (await ffmpeg.RunAsync(CommandOf(plan, source, workDir, seconds), ct) is not "")
-            {
-                return offered; // it may have read bytes that were not fetched
-            }
-
-            var tracks = await SplitAsync(plan, workDir, scratchDir, Task.CompletedTask, offer: null, offered: 0, ct);
-            var parts = tracks.Select(track => track with { Segments = [.. track.Segments.Take(offered..count)] }).ToList();
-            return tracks.All(track => track.Segments.Count > count) && await offer(offered, parts, ct) ? count : offered;
-        }
-        catch (MediaFailureException)
-        {
-            return offered; // the whole source decides
-        }
-        finally
-        {
-            Directory.Delete(workDir, recursive: true);
-        }
-    }
-
     /// <summary>Cuts the tracks while ffmpeg writes them, all at the same pace.</summary>
     private async Task<IReadOnlyList<TrackPart>> SplitAsync(
         MediaPlan plan,
+        AudioPart range,
         string workDir,
         string scratchDir,
         Task encoding,
@@ -237,7 +190,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
     {
         var tracks = plan.Audio.Select(_ => new List<TrackPart>()).ToList();
         var segments = plan
-            .Audio.Select(track => OpenAsync(plan, track, workDir, scratchDir, encoding, ct).GetAsyncEnumerator(ct))
+            .Audio.Select(track => OpenAsync(plan, range, track, workDir, scratchDir, encoding, ct).GetAsyncEnumerator(ct))
             .ToList();
         try
         {
@@ -283,6 +236,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
 
     private async IAsyncEnumerable<TrackPart> OpenAsync(
         MediaPlan plan,
+        AudioPart range,
         AudioTrackPlan track,
         string workDir,
         string scratchDir,
@@ -296,7 +250,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
             ffmpeg.Time,
             ct
         );
-        await foreach (var part in AudioSegmenter.SplitAsync(plan, track, 0, file, scratchDir, ct))
+        await foreach (var part in AudioSegmenter.SplitAsync(plan, track, range, 0, file, scratchDir, ct))
         {
             yield return part;
         }

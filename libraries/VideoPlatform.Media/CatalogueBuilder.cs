@@ -31,7 +31,7 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
         {
             Version = version,
             DurationSeconds = durationSeconds,
-            TargetSeconds = TargetSeconds(),
+            TargetSeconds = TargetSeconds(plan),
             Video = [.. plan.Video?.Renditions.Join(tracks, planned => planned.Name, track => track.Name, Picture) ?? []],
             Audio = [.. plan.Audio.Join(tracks, planned => planned.Name, track => track.Name, Sound)],
         };
@@ -71,7 +71,7 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
         [.. track.Segments.Select(part => new Segment(stored(part.File), part.Start, part.Duration, part.Samples, part.KeyFrameBytes))];
 
     /// <summary>Returns the length of the longest segment, rounded as players do it (RFC 8216, 4.3.3.1).</summary>
-    private int TargetSeconds()
+    internal static int TargetSeconds(MediaPlan plan)
     {
         var picture = plan.Video is { } video
             ? video.Segments.Select((segment, index) => VideoPlan.SecondsOf(video.EndOf(index) - segment.Start))

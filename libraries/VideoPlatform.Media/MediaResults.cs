@@ -41,6 +41,14 @@ public sealed record AudioResult
 
     [JsonIgnore]
     public IEnumerable<MediaFile> Files => Tracks.SelectMany(part => part.Files).Concat(Whole);
+
+    /// <param name="parts">The results of all audio tasks, in order.</param>
+    public static AudioResult Join(IReadOnlyList<AudioResult> parts) =>
+        parts[0] with
+        {
+            Tracks = [.. parts[0].Tracks.Select((_, track) => TrackPart.Join([.. parts.Select(part => part.Tracks[track])]))],
+            Damaged = [.. parts.SelectMany(part => part.Damaged ?? []).Distinct()],
+        };
 }
 
 /// <summary>Tracks that were copied from the source. They replace the results of chunk and audio tasks.</summary>

@@ -22,6 +22,13 @@ public sealed record MediaSettings
     /// </summary>
     public int OpeningSegments { get; init; }
 
+    /// <summary>Segments in each task of long audio (ADR 54). 0 encodes all audio in one task.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int AudioPartSegments { get; init; }
+
+    /// <summary>Whether a viewer waits for this run. It changes the priority of ffmpeg, and never the output.</summary>
+    internal bool IsAwaited { get; init; }
+
     /// <summary>The part of the source that is encoded.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public SourceRange Range { get; init; }

@@ -242,6 +242,11 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
                     ("manifest/480p", ""),
                     ("segment/v1-480p-00000.m4s?early=1", ""),
                     ("poster?early=1", ""),
+                    ("manifest?early=1&seekable=1", "?seekable=1"),
+                    ("manifest/480p?seekable=1", "?seekable=1"),
+                    ("manifest?seekable=11", ""),
+                    ("segment/v1-480p-00000.m4s?x=1&seekable=1", "?seekable=1"),
+                    ("poster?seekable=1", ""),
                 ]
         )
         {
@@ -336,6 +341,23 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
         );
         Assert.Equal("", await gateway.Http.GetStringAsync(path, Ct));
         Assert.Equal(Viewers + 1, arrived);
+    }
+
+    [Theory]
+    [InlineData("seekable=1")]
+    [InlineData("token=one&seekable=1")]
+    public async Task A_pending_segment_is_asked_of_one_replica_and_not_cached(string query)
+    {
+        var arrived = 0;
+        gateway.Handler = (_, context) =>
+        {
+            context.Response.StatusCode = Interlocked.Increment(ref arrived) == 1 ? 504 : 200;
+            return Task.CompletedTask;
+        };
+        var path = $"/stream/{Guid.NewGuid()}/segment/v1-480p-00007.m4s?{query}";
+        using var pending = await gateway.Http.SendAsync(HttpMethod.Get, path);
+        using var encoded = await gateway.Http.SendAsync(HttpMethod.Get, path);
+        Assert.Equal((HttpStatusCode.GatewayTimeout, HttpStatusCode.OK, 2), (pending.StatusCode, encoded.StatusCode, arrived));
     }
 
     [Theory]

@@ -12,7 +12,7 @@ using Lifecycle.Tests.Webhooks;
 namespace Lifecycle.Tests;
 
 /// <summary>What players can load before a video is READY: since when, until when, and what becomes of it.</summary>
-public sealed class EarlyPlaybackTests(SharedStore shared) : IClassFixture<SharedStore>, IAsyncLifetime
+public sealed partial class EarlyPlaybackTests(SharedStore shared) : IClassFixture<SharedStore>, IAsyncLifetime
 {
     private const string Probe = """
         {"container":"mov","bytes":10,"durationSeconds":60,"videoCodec":"h264","width":640,"height":360,"rotation":0,"audioCodecs":["aac"]}
@@ -152,7 +152,7 @@ public sealed class EarlyPlaybackTests(SharedStore shared) : IClassFixture<Share
     private async Task<(Guid Video, ClaimedTask Opening, ClaimedTask Sound)> BeginAsync()
     {
         var video = await _store.UploadedAsync(_owner.Id);
-        PlannedWork work = new([1, 1], 1, Probe: Probe) { HasOpening = true };
+        PlannedWork work = new([1, 1], 1, Probe: Probe) { AudioOrdinals = [3] };
         await Outcomes.CompletePlanAsync(await _store.ClaimAsync(), "{}", work, Ct);
         var (opening, sound) = (await _store.ClaimAsync(), await _store.ClaimAsync());
         Assert.Equal((TaskKind.Chunk, TaskKind.Audio), (opening.Kind, sound.Kind));
@@ -216,10 +216,10 @@ public sealed class EarlyPlaybackTests(SharedStore shared) : IClassFixture<Share
     }
 
     /// <summary>Returns the path of the address at which the video can be played early, which both routes must name, or null.</summary>
-    private async Task<string?> PlayableAsync(Guid video)
+    private async Task<string?> PlayableAsync(Guid video, string field = "playable")
     {
         var addresses = new[] { $"/video/{video}/status", $"/api/v1/videos/{video}" }.Select(async path =>
-            (await _owner.GetAsync(path, Ct)).TryGetProperty("playable", out var address) ? address.GetString() : null
+            (await _owner.GetAsync(path, Ct)).TryGetProperty(field, out var address) ? address.GetString() : null
         );
         var playable = Assert.Single((await Task.WhenAll(addresses)).Distinct());
         return playable is null ? null : new Uri(playable).PathAndQuery;

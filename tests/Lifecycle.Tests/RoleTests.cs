@@ -22,6 +22,7 @@ public sealed class RoleTests(Servers servers)
     [InlineData("processing_worker", "select secret from webhooks")]
     [InlineData("streaming_api", "update videos set owner_id = null")]
     [InlineData("streaming_api", "select id from users")]
+    [InlineData("streaming_api", "update tasks set wanted_at = now()")]
     [InlineData("streaming_api", "select name from signing_keys")]
     [InlineData("processing_worker", "select id from signing_keys")]
     [InlineData(

@@ -119,30 +119,19 @@ public sealed class PartialSourceTests
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Sound_that_is_offered_before_the_download_has_its_final_bytes(bool isLayoutWrong)
+    [InlineData(0)]
+    [InlineData(7)]
+    public async Task A_part_of_the_audio_needs_only_its_own_range_for_its_final_bytes(int index)
     {
-        var path = await SourceAsync();
-        var (plan, source) = (await PlanAsync(path, isLayoutWrong), await RemoteAsync(path));
-        List<MediaFile> offered = [];
-        List<int> early = [];
-        var result = await new AudioEncoder(Pipeline.Ffmpeg).EncodeAsync(
-            plan,
-            source,
-            Sources.NewFolder("sound"),
-            null,
-            (first, parts, _) =>
-            {
-                Assert.Equal(offered.Count, first);
-                offered.AddRange(parts[0].Segments.Select(segment => segment.File));
-                early.AddRange(source.IsComplete ? [] : [offered.Count]);
-                return Task.FromResult(true);
-            },
-            Ct
-        );
-        Assert.Equal(isLayoutWrong ? [] : [1, 2], early);
-        Assert.Equal(result.Tracks[0].Segments.Take(16).Select(segment => segment.File), offered);
+        var (path, fetched) = (await SourceAsync(), 0L);
+        var plan = await PlanAsync(new(path), _indexed with { AudioPartSegments = 3 });
+        var source = await RemoteAsync(path, bytes => Interlocked.Add(ref fetched, bytes));
+        var part = OutlineBuilder.AudioTasks(plan)[index].Part;
+        Assert.Equal((await EncodeAsync(new(path))).Files, (await EncodeAsync(source)).Files);
+        Assert.InRange(fetched, 1, source.Bytes / 2);
+
+        Task<AudioResult> EncodeAsync(SourceFile file) =>
+            new AudioEncoder(Pipeline.Ffmpeg).EncodePartAsync(plan, part, file, Sources.NewFolder("audio"), null, offer: null, Ct);
     }
 
     [Fact]

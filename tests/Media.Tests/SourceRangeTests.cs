@@ -92,7 +92,7 @@ public sealed class SourceRangeTests
         var frames = Math.Round(VideoPlan.SecondsOf(plan.Video!.Segments[1].Start) * plan.Audio[0].SampleRate / 1024) + framesAfterCut;
         var track = await Sources.MakeAsync("stopped", "mp4", [.. AudioArguments.Build(plan, path).SkipLast(1), "-frames:a", $"{frames}"]);
         await using WatchedStream file = new(await File.ReadAllBytesAsync(track, Ct));
-        var parts = AudioSegmenter.SplitAsync(plan, plan.Audio[0], 0, file, Sources.NewFolder("audio"), Ct);
+        var parts = AudioSegmenter.SplitAsync(plan, plan.Audio[0], AudioPart.Whole, 0, file, Sources.NewFolder("audio"), Ct);
         Assert.Equal([waits, true], await parts.Select(_ => file.HasEnded).ToListAsync(Ct));
     }
 

@@ -1,4 +1,5 @@
 // Reports what is played, for the owner's viewing figures. A beacon has only what is new since the last one: no id, and no cookie.
+import { isEarly } from './early.ts';
 
 const everyMs = 15_000;
 const maxMs = 120_000;
@@ -27,7 +28,7 @@ export function beacon(player: HTMLElement, video: HTMLVideoElement): void {
 
   /** The hundredths that were played for the first time. A video that is still being encoded has no final length yet. */
   function takeParts(): number[] {
-    if (video.src.includes('early=1') || !Number.isFinite(video.duration) || video.duration === 0) return [];
+    if (isEarly(video.src) || !Number.isFinite(video.duration) || video.duration === 0) return [];
     const known = reported.size;
     const scale = partCount / video.duration;
     for (const [from, to] of played) {

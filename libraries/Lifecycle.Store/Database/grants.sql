@@ -25,6 +25,7 @@ grant select, insert, update, delete on
     videos, video_history, video_versions, early_segments, video_views, jobs, job_dependencies, tasks, task_runs, dead_letters, outbox, workers, sweeps, chunk_uploads, edge_copies, turns,
     streams, stream_steps, live_sessions, live_tracks, live_segments, live_recordings, worker_faults
     to processing_worker;
+grant select, insert, delete on outlines to processing_worker;
 grant select, delete on upload_sessions, upload_parts to processing_worker;
 grant update (idempotency_key) on upload_sessions to processing_worker;
 grant select, insert, update, delete on video_order, video_words to processing_worker;
@@ -38,10 +39,11 @@ grant select, insert, update on webhook_deliveries to live_api, processing_worke
 
 -- Playback: reads what is played, counts views.
 grant select on videos, video_versions, early_segments, jobs, edge_copies, streams, live_sessions, live_tracks, live_segments to streaming_api;
+grant select on outlines to streaming_api;
 grant select (job_id) on dead_letters to streaming_api;
 grant select, insert, update on video_views, viewing_days, viewing_batches to streaming_api;
 grant select (id, owner_id, public_key) on signing_keys to streaming_api;
 
 -- The triggers that keep totals run with the owner's rights. No service may call their functions, or attach them to a table of its own.
 revoke execute on all functions in schema public from public;
-grant execute on function hold_playlists to streaming_api;
+grant execute on function hold_playlists, want_segment to streaming_api;

@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Media;
+
 namespace Lifecycle.Store.Tasks;
 
 /// <param name="Weight">Its share of the job's work, in any unit that all tasks of the job use.</param>
@@ -5,16 +7,19 @@ public sealed record PlannedTask(TaskKind Kind, int Ordinal, TaskTrigger Trigger
 
 /// <summary>The work that a plan creates: chunks, audio, and the task that joins them.</summary>
 /// <param name="Chunks">The weight of each chunk. Without chunks and audio, the last task can start immediately.</param>
-/// <param name="Audio">The weight of the audio task, or <see langword="null"/> if there is none.</param>
+/// <param name="Audio">The weight of all audio tasks, or <see langword="null"/> if there is none.</param>
 /// <param name="Slots">The worker slots that a chunk takes.</param>
 /// <param name="Probe">The properties of the source, as JSON.</param>
 public sealed record PlannedWork(IReadOnlyList<double> Chunks, double? Audio, int Slots = 1, string? Probe = null)
 {
-    /// <summary>
-    /// Whether the first chunk lets the video be played early. It then precedes the audio, because the worker that made the plan has the
-    /// source and claims the first task.
-    /// </summary>
-    public bool HasOpening { get; init; }
+    /// <summary>The place of each audio task among the chunks, whose ordinals begin at 2.</summary>
+    public IReadOnlyList<int> AudioOrdinals { get; init; } = [1];
+
+    /// <summary>Lets viewers ask for any segment before it is encoded.</summary>
+    public VersionOutline? Outline { get; init; }
+
+    /// <summary>Hides the tasks from workers of release 09ba5978, which would misread the plan.</summary>
+    public bool NeedsLaterWorker { get; init; }
 
     /// <summary>ffmpeg's names of the encoders that a worker needs to claim a chunk.</summary>
     public IReadOnlyList<string> VideoEncoders { get; init; } = [];
@@ -32,8 +37,14 @@ public sealed record PlannedWork(IReadOnlyList<double> Chunks, double? Audio, in
     internal IEnumerable<PlannedTask> Tasks =>
         [
             .. Audio is { } audio
-                ? [new PlannedTask(TaskKind.Audio, HasOpening ? 3 : 1, TaskTrigger.Created, audio, 1)]
-                : Array.Empty<PlannedTask>(),
+                ? AudioOrdinals.Select(ordinal => new PlannedTask(
+                    TaskKind.Audio,
+                    ordinal,
+                    TaskTrigger.Created,
+                    audio / AudioOrdinals.Count,
+                    1
+                ))
+                : [],
             .. Chunks.Select((weight, chunk) => new PlannedTask(TaskKind.Chunk, chunk + 2, TaskTrigger.Created, weight, Slots)),
             Chunks.Count == 0 && Audio is null
                 ? new(TaskKind.Finalize, 2, TaskTrigger.Created, 1, 1)

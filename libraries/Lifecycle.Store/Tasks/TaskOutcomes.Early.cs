@@ -40,17 +40,18 @@ public sealed partial class TaskOutcomes
     }
 
     /// <summary>The video is locked, so the sequence numbers of its rows have the order of their commits.</summary>
-    private static async Task AddEarlyAsync(LockedRun run, EarlySegments? early, CancellationToken ct)
+    /// <returns>Whether the segments were published.</returns>
+    private static async Task<bool> AddEarlyAsync(LockedRun run, EarlySegments? early, CancellationToken ct)
     {
         var (transaction, task, video, job) = run;
 
         // Players get the older version until the new one is READY.
         if (early is null || !early.Part.Tracks.Any() || job.Kind != JobKind.Ingest || video.Version > 0)
         {
-            return;
+            return false;
         }
 
-        await transaction.Connection.ExecuteAsync(
+        var added = await transaction.Connection.ExecuteAsync(
             $"""
             insert into early_segments (job_id, lease_token, first, is_sound, part)
             select j.id, $2, $3, $4, $5::jsonb from jobs j where j.id = $1 and {ObjectReferences.KeepsResultsSql}
@@ -58,5 +59,6 @@ public sealed partial class TaskOutcomes
             [job.Id, task.LeaseToken, early.First, early.IsSound, JsonSerializer.Serialize(early.Part, MediaJson.Default.Catalogue)],
             ct
         );
+        return added > 0;
     }
 }

@@ -41,7 +41,8 @@ public sealed partial class TaskOutcomes
         await WriteEndAsync(run, TaskTrigger.ChunksDiffer, TimeSpan.Zero, null, null, ct);
         var runnable = await run.Transaction.Connection.ExecuteAsync(
             """
-            update tasks set state = $2, run_after = now(), progress = 0, output = null, finished_at = null
+            update tasks set state = $2, run_after = now(), progress = 0, output = null, finished_at = null,
+                wanted_at = null, wanted_tracks = '{}', served_tracks = '{}'
             where job_id = $1 and kind = 'chunk' and state = 'done'
             """,
             [run.Job.Id, TaskLifecycle.Table.NameAfter(TaskState.Done, TaskTrigger.ChunksDiffer)],

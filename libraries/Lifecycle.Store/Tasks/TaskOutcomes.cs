@@ -61,6 +61,16 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                         )
                 );
                 await WriteEndAsync(run, TaskTrigger.Completed, TimeSpan.Zero, output, null, ct);
+                await AddOutlineAsync(run, work.Outline, ct);
+                if (work.NeedsLaterWorker)
+                {
+                    await transaction.Connection.ExecuteAsync(
+                        "update jobs set later_kind = coalesce(later_kind, kind) where id = $1",
+                        [job.Id],
+                        ct
+                    );
+                }
+
                 var created = work.Tasks.ToList();
                 await transaction.Connection.ExecuteAsync(
                     """
@@ -120,7 +130,8 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                         insert into video_versions (video_id, version, catalogue, conformance, media, summary)
                         select $1, $2, p.catalogue, $4::jsonb, $5::jsonb, {ServedVersion.SummarySql}
                         from (select $3::jsonb as catalogue) p),
-                    replaced as (delete from early_segments where job_id = $6)
+                    replaced as (delete from early_segments where job_id = $6),
+                    fulfilled as (delete from outlines where job_id = $6)
                     update videos set version = $2 where id = $1
                     """,
                     [task.VideoId, task.Version, version.Catalogue, version.Conformance, version.Media, task.JobId],

@@ -57,6 +57,15 @@ public sealed record ClaimedTask(
 
     public bool IsReplacement => Edit == EditKind.Replace;
 
+    /// <summary>The tracks for which viewers have moved it ahead. Empty if it runs in its own place.</summary>
+    public IReadOnlyList<string> WantedTracks { get; init; } = [];
+
+    /// <summary>Whether a viewer's request is waiting for it.</summary>
+    public bool IsAwaited { get; init; }
+
+    /// <summary>What earlier runs of a chunk have made for viewers, as JSON.</summary>
+    public string? EarlierOutput { get; init; }
+
     /// <summary>The encoders of the worker that has claimed it.</summary>
     internal string[] WorkerEncoders { get; init; } = [];
 
@@ -93,6 +102,11 @@ public sealed record ClaimRoom(int Free, int Slots, int MaxJobs)
 {
     /// <summary>The encoders of the worker's ffmpeg. Tasks that need another are left to other workers.</summary>
     public IReadOnlyList<string> Encoders { get; init; } = [];
+
+    /// <summary>
+    /// An awaited task of these kinds needs no free slot, if the worker runs only tasks of the same owner. It slows no other owner then.
+    /// </summary>
+    public IReadOnlyList<TaskKind> Extra { get; init; } = [];
 }
 
 public enum HeartbeatResponse
@@ -113,7 +127,7 @@ public sealed record ClaimResult(ClaimedTask? Task, DateTimeOffset? NextDue, boo
 
 /// <summary>
 /// Claims tasks and renews their leases. Owners take turns (<see cref="FairQueueing"/>). The tasks of one owner are ordered by priority
-/// (highest first), job sequence and task ordinal. Claims lock video, job and task in this order.
+/// (highest first), job sequence and task ordinal, after those that viewers want. Claims lock video, job and task in this order.
 /// </summary>
 public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions> leases)
 {
@@ -133,14 +147,31 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
     /// <summary>SQL: from when task <c>t</c> can be claimed. See <see cref="NewJob.NeedsLaterWorker"/>.</summary>
     private const string Due = "coalesce(t.later_run_after, t.run_after)";
 
+    /// <summary>SQL: whether a viewer's request is waiting for task <c>t</c>.</summary>
+    private const string IsAwaited = "(t.wanted_at is not null and coalesce(t.awaited_until > now(), false))";
+
+    private const string Claimable = $"""
+        select t.id, t.job_id, t.video_id, t.slots, t.job_sequence, t.priority, t.kind, t.wanted_at, {IsAwaited} as is_awaited
+        from tasks t join jobs j on j.id = t.job_id
+        where t.owner = o.owner and t.state = 'runnable' and {Due} <= now() and j.state in ('queued', 'processing')
+        and t.encoders <@ $4
+        and ((select count(distinct job_id) from tasks where state = 'leased') < $1
+            or exists (select from tasks l where l.job_id = t.job_id and l.state = 'leased'))
+        """;
+
+    /// <summary>
+    /// Viewers choose only among an owner's tasks, never whose turn it is. Awaited tasks come in the order of their requests, the short
+    /// audio first. Of the other wanted ones, the newest is the most likely to be played.
+    /// </summary>
     private static readonly string _firstDue = $"""
-        select t.id, t.job_id, t.video_id, least(t.slots, $2) from turns o cross join lateral (
-            select t.id, t.job_id, t.video_id, t.slots, t.job_sequence, t.priority from tasks t join jobs j on j.id = t.job_id
-            where t.owner = o.owner and t.state = 'runnable' and {Due} <= now() and j.state in ('queued', 'processing')
-            and t.encoders <@ $4
-            and ((select count(distinct job_id) from tasks where state = 'leased') < $1
-                or exists (select from tasks l where l.job_id = t.job_id and l.state = 'leased'))
-            order by t.priority desc, t.job_sequence, t.ordinal, t.kind limit 1) t
+        select t.id, t.job_id, t.video_id, least(t.slots, $2), t.is_awaited and t.kind = any($5)
+            and not exists (select from tasks l where l.state = 'leased' and l.worker_id = $6 and l.owner <> o.owner)
+        from turns o cross join lateral (
+            select * from (
+                ({Claimable} order by t.priority desc, t.job_sequence, t.ordinal, t.kind limit 1)
+                union all {Claimable} and t.wanted_at is not null) t
+            order by t.priority < {BeforeAllTurns}, not t.is_awaited, t.wanted_at is null, t.kind,
+                case when t.is_awaited then t.wanted_at end, t.wanted_at desc limit 1) t
         order by t.priority < {BeforeAllTurns}, floor((o.served + {FairQueueing.RunningSql}) / $3), t.job_sequence limit 1
         """;
 
@@ -148,6 +179,7 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
     public async Task<ClaimResult> ClaimAsync(string workerId, ClaimRoom room, CancellationToken ct)
     {
         var encoders = room.Encoders.ToArray();
+        var extra = room.Extra.Select(TaskLifecycle.NameOf).ToArray();
         while (true)
         {
             await using var transaction = await database.BeginAsync(ct);
@@ -155,8 +187,8 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
             if (
                 await transaction.Connection.FirstAsync(
                     _firstDue,
-                    [room.MaxJobs, room.Slots, FairQueueing.Seconds, encoders],
-                    row => new Candidate(row.GetGuid(0), row.GetGuid(1), row.GetGuid(2), row.GetInt32(3)),
+                    [room.MaxJobs, room.Slots, FairQueueing.Seconds, encoders, extra, workerId],
+                    row => new Candidate(row.GetGuid(0), row.GetGuid(1), row.GetGuid(2), row.GetInt32(3), row.GetBoolean(4)),
                     ct
                 )
                 is not { } candidate
@@ -165,7 +197,7 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
                 return new(null, await NextDueAsync(transaction.Connection, ct));
             }
 
-            if (candidate.Slots > room.Free)
+            if (candidate.Slots > room.Free && !candidate.CanBeExtra)
             {
                 return new(null, null, IsFull: true);
             }
@@ -182,6 +214,10 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
             }
         }
     }
+
+    /// <summary>Checks whether a viewer waits for an unclaimed task. Far cheaper than a claim.</summary>
+    public Task<bool> IsAnyAwaitedAsync(CancellationToken ct) =>
+        database.Source.ScalarAsync<bool>($"select exists (select from tasks t where t.state = 'runnable' and {IsAwaited})", [], ct);
 
     /// <summary>Counts the tasks that can be claimed now or later.</summary>
     public Task<long> DepthAsync(CancellationToken ct) =>
@@ -231,12 +267,22 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
                 update tasks t set state = $2, lease_token = nextval('lease_tokens'), lease_until = now() + $3, worker_id = $4,
                     started_at = now()
                 from jobs j where t.id = $1 and t.state = 'runnable' and {Due} <= now() and j.id = t.job_id
-                returning {ClaimedTask.Columns}, now() - {Due}),
+                returning {ClaimedTask.Columns}, now() - {Due},
+                    case when t.wanted_at is not null then t.wanted_tracks end, {IsAwaited}, t.output::text),
             noted as (insert into task_runs (task_id, lease_token, attempt, worker_id) select id, lease_token, attempt, $4 from claimed)
             select * from claimed
             """,
             [candidate.TaskId, TaskLifecycle.Table.NameAfter(TaskState.Runnable, TaskTrigger.Claimed), Lease, workerId],
-            row => ClaimedTask.Map(row) with { Slots = candidate.Slots, Priority = job.Priority, Waited = row.GetTimeSpan(15) },
+            row =>
+                ClaimedTask.Map(row) with
+                {
+                    Slots = candidate.Slots,
+                    Priority = job.Priority,
+                    Waited = row.GetTimeSpan(15),
+                    WantedTracks = row.GetNullable<string[]>(16) ?? [],
+                    IsAwaited = row.GetBoolean(17),
+                    EarlierOutput = row.GetNullable<string>(18),
+                },
             ct
         );
         if (task is not null)
@@ -274,5 +320,5 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
             ct
         );
 
-    private sealed record Candidate(Guid TaskId, Guid JobId, Guid VideoId, int Slots);
+    private sealed record Candidate(Guid TaskId, Guid JobId, Guid VideoId, int Slots, bool CanBeExtra);
 }

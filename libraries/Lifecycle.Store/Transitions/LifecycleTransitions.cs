@@ -142,7 +142,8 @@ public static class LifecycleTransitions
     internal static Task CloseTasksAsync(this LifecycleTransaction transaction, Guid[] jobIds, CancellationToken ct) =>
         transaction.Connection.ExecuteAsync(
             """
-            with withdrawn as (delete from early_segments where job_id = any($1))
+            with withdrawn as (delete from early_segments where job_id = any($1)),
+            unplanned as (delete from outlines where job_id = any($1))
             update tasks set state = $2, finished_at = now() where job_id = any($1) and state in ('waiting', 'runnable')
             """,
             [jobIds, TaskLifecycle.Table.NameAfter(TaskState.Runnable, TaskTrigger.Cancelled)],

@@ -23,7 +23,11 @@ public sealed record EarlyVideoRow(
     PrivateMedia? Private,
     EarlyPosition Position,
     IReadOnlyList<EarlySegments> Added
-);
+)
+{
+    /// <summary>Whether the job has a plan whose segments viewers can ask for.</summary>
+    public bool HasOutline { get; init; }
+}
 
 /// <summary>Reads what can be played of videos that are not READY.</summary>
 public sealed partial class VideoStore
@@ -40,12 +44,40 @@ public sealed partial class VideoStore
             select from jobs j where j.video_id = v.id and j.kind = 'ingest' and {ObjectReferences.KeepsResultsSql} and {HasBegunSql}))
         """;
 
+    private const string IsSeekableSql = $"""
+        (v.state in ('UPLOADED', 'PROCESSING') and exists (
+            select from jobs j join outlines o on o.job_id = j.id where j.video_id = v.id and {ObjectReferences.KeepsResultsSql}))
+        """;
+
+    public Task<VersionOutline?> OutlineAsync(Guid jobId, CancellationToken ct) =>
+        database.Source.FirstAsync(
+            "select outline::text from outlines where job_id = $1",
+            [jobId],
+            row => JsonSerializer.Deserialize(row.GetString(0), MediaJson.Default.VersionOutline),
+            ct
+        );
+
+    /// <summary>Moves the task of a segment, and the track's next task, to the front of the owner's. Call it each second while waiting.</summary>
+    /// <param name="index"><see langword="null"/> for the initialization segment, which does not tell where the viewer is.</param>
+    public Task WantAsync(Guid jobId, OutlinedTrack track, int? index, CancellationToken ct)
+    {
+        var task = track.Tasks[index ?? 0];
+        var next = index is { } at ? track.Tasks.Skip(at).FirstOrDefault(other => other != task, task) : task;
+        return database.Source.ExecuteAsync(
+            "select want_segment($1, $2, $3, $4, $5)",
+            [jobId, track.Video is null, track.Name, task, next],
+            ct
+        );
+    }
+
     /// <returns>Null if the video is not visible to clients.</returns>
     public async Task<EarlyVideoRow?> EarlyAsync(Guid videoId, EarlyPosition known, CancellationToken ct)
     {
         var rows = await database.Source.ListAsync(
             $"""
-            select v.state, coalesce({HasBegunSql}, false), {PrivateMedia.VideoSql}, j.id, e.sequence, e.first, e.part::text from videos v
+            select v.state, coalesce({HasBegunSql}, false), {PrivateMedia.VideoSql}, j.id, e.sequence, e.first, e.part::text,
+                exists (select from outlines o where o.job_id = j.id)
+            from videos v
             left join lateral (
                 select id from jobs j where video_id = v.id and kind = 'ingest' and {ObjectReferences.KeepsResultsSql}
                 order by sequence desc limit 1) j on true
@@ -60,6 +92,7 @@ public sealed partial class VideoStore
                     Private: PrivateMedia.Read(videoId, row, 2),
                     JobId: row.GetNullable<Guid>(5),
                     Sequence: row.GetNullable<long>(6),
+                    HasOutline: row.GetBoolean(9),
                     Added: row.IsDBNull(6)
                         ? null
                         : new EarlySegments(row.GetInt32(7), JsonSerializer.Deserialize(row.GetString(8), MediaJson.Default.Catalogue)!)
@@ -78,6 +111,9 @@ public sealed partial class VideoStore
             first.Private,
             new(first.JobId, sequence),
             [.. rows.Select(row => row.Added).OfType<EarlySegments>()]
-        );
+        )
+        {
+            HasOutline = first.HasOutline,
+        };
     }
 }

@@ -28,6 +28,9 @@ public sealed record VideoStatus(
     /// <summary>Whether it can be played before it is READY. Known only of a video's current status.</summary>
     public bool IsPlayable { get; init; }
 
+    /// <summary>Whether its whole length can be played before it is READY.</summary>
+    public bool IsSeekable { get; init; }
+
     /// <summary>Only of the current state. Null if everyone who knows the id can see the video.</summary>
     public PrivateMedia? Private { get; init; }
 }
@@ -60,6 +63,8 @@ public sealed record VideoDetails(
     /// <summary>Whether it can be played before it is READY.</summary>
     public bool IsPlayable { get; init; }
 
+    public bool IsSeekable { get; init; }
+
     /// <summary>The files that transcode jobs made, oldest first.</summary>
     public IReadOnlyList<VideoFile> Files { get; init; } = [];
 
@@ -86,13 +91,13 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             coalesce(p.media, v.probe)::text, v.created_at, v.updated_at, {EdgeCopies.StateSql},
             {OwnerFields.Columns}, p.created_at, {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql},
         v.takedown_reason, v.taken_down_at,
-        v.version, {ServedRange.Columns}, v.source_key, v.poster::text, v.allows_download
+        v.version, {ServedRange.Columns}, v.source_key, v.poster::text, v.allows_download, {IsSeekableSql}
         """;
 
     internal const string Tables = "from videos v left join video_versions p on p.video_id = v.id and p.version = v.version";
 
     /// <summary>The index of the first column after <see cref="Columns"/>.</summary>
-    internal const int ColumnCount = 29;
+    internal const int ColumnCount = 30;
 
     public Task<VideoDetails?> FindAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync($"{Select} where v.id = $1 and v.state = any($2)", [videoId, VideoLifecycle.VisibleNames], Map, ct);
@@ -109,11 +114,17 @@ public sealed partial class VideoStore(LifecycleDatabase database)
                 case when v.state = 'READY' then 1 else coalesce((
                     select {JobProgress.Sql} from jobs j where j.video_id = v.id and j.kind = 'ingest'
                         order by j.sequence desc limit 1), 0) end,
-                {IsPlayableSql}, {PrivateMedia.VideoSql}
+                {IsPlayableSql}, {IsSeekableSql}, {PrivateMedia.VideoSql}
             from videos v where v.id = any($1) and v.state = any($2)
             """,
             [videoIds.ToArray(), VideoLifecycle.VisibleNames],
-            row => MapStatus(row) with { IsPlayable = row.GetBoolean(7), Private = PrivateMedia.Read(row.GetGuid(0), row, 8) },
+            row =>
+                MapStatus(row) with
+                {
+                    IsPlayable = row.GetBoolean(7),
+                    IsSeekable = row.GetBoolean(8),
+                    Private = PrivateMedia.Read(row.GetGuid(0), row, 9),
+                },
             ct
         );
 
@@ -212,6 +223,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             Served = row.IsDBNull(17) ? null : ServedVersion.Read(row.GetFieldValue<DateTimeOffset>(17), row.GetString(18)),
             Files = VideoFile.Read(row.GetNullable<string>(19)),
             IsPlayable = row.GetBoolean(20),
+            IsSeekable = row.GetBoolean(29),
             Takedown = Takedown.Read(row, 21),
             Version = row.GetInt32(23),
             Range = ServedRange.Read(row, 24),

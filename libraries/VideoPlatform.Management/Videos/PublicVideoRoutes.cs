@@ -11,6 +11,7 @@ namespace VideoPlatform.Management.Videos;
 /// <param name="Poster">The address of a picture, once the video is ready.</param>
 /// <param name="Storyboard">The address of a WebVTT file with preview pictures, once the video is ready.</param>
 /// <param name="Playable">The address of a playlist that plays before the video is ready. Present while there is one.</param>
+/// <param name="Seekable">The address of a playlist of the whole length, from the plan until the video is ready.</param>
 public sealed record PublicVideoBody(
     Guid Id,
     string Title,
@@ -26,7 +27,8 @@ public sealed record PublicVideoBody(
     PlaybackAddresses Playback,
     string? Poster,
     string? Storyboard,
-    string? Playable
+    string? Playable,
+    string? Seekable
 )
 {
     /// <summary>Absent in lists, and unless the owner has a display name.</summary>
@@ -54,7 +56,8 @@ public sealed record PublicVideoBody(
             video.Playback,
             video.Poster,
             video.Storyboard,
-            video.Playable
+            video.Playable,
+            video.Seekable
         );
 
     /// <summary>Returns another account's video for a list of the caller's. It is made of public fields alone.</summary>

@@ -46,5 +46,9 @@ public sealed record VideoAddresses(PlaybackAddresses Playback, string? Poster, 
     public static string Early(Guid videoId, HttpRequest request, string query = "") =>
         $"{OriginOf(request)}/stream/{videoId}/manifest{query}{(query.Length == 0 ? '?' : '&')}early=1";
 
+    /// <summary>Returns the address of the playlist that has the whole length of such a video.</summary>
+    public static string Seekable(Guid videoId, HttpRequest request, string query) =>
+        $"{OriginOf(request)}/stream/{videoId}/manifest{query}{(query.Length == 0 ? '?' : '&')}seekable=1";
+
     public static string OriginOf(HttpRequest request) => $"{request.Scheme}://{request.Host}";
 }

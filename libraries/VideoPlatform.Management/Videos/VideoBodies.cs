@@ -67,6 +67,9 @@ public sealed record VideoBody(
     /// <summary>The address of a playlist that plays before the video is ready. Present while there is one.</summary>
     public string? Playable { get; init; }
 
+    /// <summary>The address of a playlist of the whole length, from the plan until the video is ready.</summary>
+    public string? Seekable { get; init; }
+
     /// <summary>The address of a picture, once the video is ready.</summary>
     public string? Poster { get; init; }
 
@@ -97,7 +100,7 @@ public sealed record VideoBody(
     /// The answer to an upload. It is always pending, even if a worker has started, so that a repeated request gets the same.
     /// </summary>
     public static VideoBody Accepted(VideoDetails video, HttpRequest request) =>
-        Of(video with { Served = null, Files = [], IsPlayable = false }, request) with
+        Of(video with { Served = null, Files = [], IsPlayable = false, IsSeekable = false }, request) with
         {
             Status = VideoLifecycle.StatusOf(VideoState.Uploaded),
             Category = null,
@@ -142,6 +145,7 @@ public sealed record VideoBody(
             Warnings = video.Served is null ? [] : source?.Warnings ?? [],
             Playback = addresses.Playback,
             Playable = video.IsPlayable ? VideoAddresses.Early(video.Id, request, query) : null,
+            Seekable = video.IsSeekable ? VideoAddresses.Seekable(video.Id, request, query) : null,
             Poster = addresses.Poster,
             Storyboard = addresses.Storyboard,
             Downloads = [.. video.Files.Select(file => DownloadBody.Of(file, request))],

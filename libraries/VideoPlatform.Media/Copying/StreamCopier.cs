@@ -28,7 +28,9 @@ internal sealed class StreamCopier(FfmpegRunner ffmpeg)
                 return new(video, null);
             }
             await using var file = OutputFile.OpenRead(Path.Combine(workDir, CopyArguments.Sound));
-            var sound = await AudioSegmenter.SplitAsync(plan, track, plan.OriginTicks, file, scratchDir, ct).ToListAsync(ct);
+            var sound = await AudioSegmenter
+                .SplitAsync(plan, track, AudioPart.Whole, plan.OriginTicks, file, scratchDir, ct)
+                .ToListAsync(ct);
             return sound.Count > 0 ? new(video, new AudioResult { Tracks = [TrackPart.Join(sound)] }) : null;
         }
         catch (Exception exception) when (exception is InvalidDataException or MediaFailureException { Failure.IsPermanent: true })

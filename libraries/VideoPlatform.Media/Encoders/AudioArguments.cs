@@ -3,7 +3,7 @@ using VideoPlatform.Media.Ffmpeg;
 namespace VideoPlatform.Media.Encoders;
 
 /// <summary>
-/// Encodes each track as a whole. Gaps in its timestamps become silence. So does the time before its start, and from its end to the
+/// Encodes the audio tracks. Gaps in timestamps become silence. So does the time before a track's start, and from its end to the
 /// picture's: players stall on a track that starts late.
 /// </summary>
 internal static class AudioArguments
@@ -13,6 +13,9 @@ internal static class AudioArguments
     /// <summary>Writes each fragment when it is finished. By default ffmpeg collects 256 KiB, which is 16 s of sound.</summary>
     private static readonly string[] _writtenImmediately = ["-flush_packets", "1"];
 
+    /// <summary>What is encoded after the end of a part. The encoder looks two frames ahead.</summary>
+    private const int TrailSamples = 8 * AudioPart.FrameSamples;
+
     /// <summary>Opus does not support 44.1 kHz.</summary>
     private const int OpusRate = 48_000;
 
@@ -21,12 +24,21 @@ internal static class AudioArguments
 
     public static string OutputName(MediaPlan plan, AudioTrackPlan track) => $"{track.Name}.{(IsSegmented(plan) ? "mp4" : "webm")}";
 
-    /// <param name="seconds">How much to encode, or <see langword="null"/> for all.</param>
-    public static IReadOnlyList<string> Build(MediaPlan plan, string sourcePath, double? seconds = null) =>
+    public static IReadOnlyList<string> Build(MediaPlan plan, string sourcePath) => Build(plan, AudioPart.Whole, sourcePath);
+
+    public static IReadOnlyList<string> Build(MediaPlan plan, AudioPart part, string sourcePath) =>
         [
             .. FfmpegArguments.Quiet,
-            .. FfmpegArguments.Input(plan.Demuxer),
             "-copyts",
+            .. Input(plan, part.StartTicks, sourcePath),
+            .. part.EndTicks is { } next ? Input(plan, next, sourcePath) : [],
+            .. plan.Audio.SelectMany(track => Track(plan, track, part)),
+        ];
+
+    private static string[] Input(MediaPlan plan, long startTicks, string sourcePath) =>
+        [
+            .. FfmpegArguments.Input(plan.Demuxer),
+            .. Seek(plan, startTicks),
             "-reinit_filter", // restarted filters would fill the time before them with silence again
             "0",
             "-vn",
@@ -34,11 +46,15 @@ internal static class AudioArguments
             "-dn",
             "-i",
             FfmpegArguments.FileUrl(sourcePath),
-            .. plan.Audio.SelectMany(track => Track(plan, track, seconds)),
         ];
 
+    private static string[] Seek(MediaPlan plan, long startTicks) =>
+        AudioPart.SeekSeconds(plan, startTicks) is { } seconds
+            ? ["-noaccurate_seek", "-seek_timestamp", "1", "-ss", $"{seconds:0.000}"]
+            : [];
+
     /// <summary>Returns the arguments that decode all tracks to a file in which they never change, and the plan for that file.</summary>
-    public static (IReadOnlyList<string> Arguments, MediaPlan Plan) Steady(MediaPlan plan, string sourcePath, string output)
+    public static (IReadOnlyList<string> Arguments, MediaPlan Plan) Steady(MediaPlan plan, AudioPart part, string sourcePath, string output)
     {
         var inputs = plan.Audio.SelectMany(track => track.Inputs, (track, input) => (Track: track, input.StreamIndex)).ToList();
         string[] arguments =
@@ -46,12 +62,16 @@ internal static class AudioArguments
             .. FfmpegArguments.Quiet,
             .. FfmpegArguments.Input(plan.Demuxer),
             "-copyts",
+            .. Seek(plan, part.StartTicks),
             "-i",
             FfmpegArguments.FileUrl(sourcePath),
             .. inputs.SelectMany(
                 (each, i) =>
                     AudioFilters.Steady(each.StreamIndex, i, Shifted(plan, each.Track), ChannelsOf(each.Track), each.Track.SampleRate)
             ),
+            .. part.EndTicks is { } end
+                ? ["-to", OutputClock.SecondsOfTicks(OutputClock.ShiftTicks + end + VideoPlan.Timescale)]
+                : Array.Empty<string>(),
             .. FfmpegArguments.OnlyMedia,
             "-f",
             "matroska",
@@ -61,7 +81,7 @@ internal static class AudioArguments
             track with
             {
                 StreamIndex = IndexOf(track.StreamIndex),
-                Parts = track.Parts?.Select(part => part with { StreamIndex = IndexOf(part.StreamIndex) }).ToList(),
+                Parts = track.Parts?.Select(input => input with { StreamIndex = IndexOf(input.StreamIndex) }).ToList(),
                 Mix = ChannelMix.ByLayout,
                 SourceChannels = ChannelsOf(track),
             }
@@ -81,10 +101,10 @@ internal static class AudioArguments
 
     private static int ChannelsOf(AudioTrackPlan track) => track.Parts is null ? track.Channels : 1;
 
-    private static IEnumerable<string> Track(MediaPlan plan, AudioTrackPlan track, double? seconds) =>
+    private static IEnumerable<string> Track(MediaPlan plan, AudioTrackPlan track, AudioPart part) =>
         [
             "-filter_complex",
-            $"{Filters(plan, track)}{(seconds is null ? "" : $",atrim=end_sample={(long)(seconds * track.SampleRate)}")}[{track.Name}]",
+            $"{Filters(plan, track, part)}[{track.Name}]",
             "-map",
             $"[{track.Name}]",
             .. EncoderProfile.Audio(plan.Settings.AudioCodec, track.Kbps),
@@ -112,24 +132,53 @@ internal static class AudioArguments
         AudioFilters.Mix(track.Mix, track.SourceChannels)
         + $"asetpts=PTS{ShiftTicks(plan) / (decimal)VideoPlan.Timescale:+0.000000;-0.000000}/TB,";
 
-    private static string Filters(MediaPlan plan, AudioTrackPlan track)
+    private static int RateOf(MediaPlan plan, AudioTrackPlan track) => IsSegmented(plan) ? track.SampleRate : OpusRate;
+
+    private static string Filters(MediaPlan plan, AudioTrackPlan track, AudioPart part)
     {
-        var isOpus = !IsSegmented(plan);
-        var rate = isOpus ? OpusRate : track.SampleRate;
-        var first = (long)OutputClock.ShiftSeconds * rate;
+        var rate = RateOf(plan, track);
+        var lead = AudioPart.LeadAt(part.StartTicks, rate);
         var skipped = plan.Settings.SkippedTicks * rate / VideoPlan.Timescale;
-        var end = skipped + (long)(plan.EndOf(track) * rate);
+        var end = skipped + (long)(plan.EndOf(track) * rate) - lead;
         var toEnd =
-            plan.Settings.Trims ? $",apad=whole_len={end},atrim=start_sample={skipped}:end_sample={end}"
+            part.EndTicks is { } next ? HandOver(plan, track, lead, next)
+            : plan.Settings.Trims ? $",apad=whole_len={end},atrim=start_sample={skipped}:end_sample={end}"
             : plan.Video is null ? ""
             : $",apad=whole_len={end}";
+        return $"{Decoded(plan, track, 0, lead)}{toEnd},asetpts=N+{((long)OutputClock.ShiftSeconds * rate) + lead}";
+    }
+
+    /// <summary>
+    /// Ends a part with exactly the samples that begin the next, by reading the source a second time as that part does. Where timestamps
+    /// are rounded or jitter, the two readings are a little apart, so one fades into the other. Elsewhere the fade changes nothing.
+    /// </summary>
+    private static string HandOver(MediaPlan plan, AudioTrackPlan track, long lead, long nextTicks)
+    {
+        const int Fade = 2 * AudioPart.FrameSamples;
+        var nextLead = AudioPart.LeadAt(nextTicks, track.SampleRate);
+        var own = nextLead - lead;
+        var shared = AudioPart.SampleAt(nextTicks, track.SampleRate) + TrailSamples - nextLead;
+        return $",{Exactly(own + shared)},afade=t=out:ss={own}:ns={Fade}[own];"
+            + $"{Decoded(plan, track, 1, nextLead)},{Exactly(shared)},afade=t=in:ns={Fade},adelay={own}S:all=1[next];"
+            + "[own][next]amix=normalize=0";
+
+        static string Exactly(long samples) => $"apad=whole_len={samples},asetpts=N,atrim=end_sample={samples}";
+    }
+
+    /// <summary>Returns the filters that give a track's samples from <paramref name="lead"/> on, without gaps.</summary>
+    private static string Decoded(MediaPlan plan, AudioTrackPlan track, int input, long lead)
+    {
+        var rate = RateOf(plan, track);
+        var first = ((long)OutputClock.ShiftSeconds * rate) + lead;
         // The second aresample fills gaps with silence, so after it the number of samples gives the time.
         var aligned =
-            $"{Shifted(plan, track)}aresample={rate},aresample={rate}:async=1:min_hard_comp={MinGapSeconds(plan)}:first_pts={first}";
+            $"{Shifted(plan, track)}aresample={rate},{(lead > 0 ? $"atrim=start_pts={first}," : "")}"
+            + $"aresample={rate}:async=1:min_hard_comp={MinGapSeconds(plan)}:first_pts={first}";
         var whole = track.Parts is { } parts
-            ? string.Concat(parts.Select((part, i) => $"[0:{part.StreamIndex}]{AudioFilters.Place(part.Speaker!)},{aligned}[p{i}];"))
-                + $"{string.Concat(parts.Select((_, i) => $"[p{i}]"))}amix=inputs={parts.Count}:normalize=0,{AudioFilters.Limiter}"
-            : $"[0:{track.StreamIndex}]{aligned}";
-        return $"{whole},{AudioFilters.Format(track.Channels, rate, isOpus ? "flt" : "fltp")}{toEnd},asetpts=N+{first}";
+            ? string.Concat(
+                parts.Select((part, i) => $"[{input}:{part.StreamIndex}]{AudioFilters.Place(part.Speaker!)},{aligned}[p{input}_{i}];")
+            ) + $"{string.Concat(parts.Select((_, i) => $"[p{input}_{i}]"))}amix=inputs={parts.Count}:normalize=0,{AudioFilters.Limiter}"
+            : $"[{input}:{track.StreamIndex}]{aligned}";
+        return $"{whole},{AudioFilters.Format(track.Channels, rate, IsSegmented(plan) ? "fltp" : "flt")}";
     }
 }

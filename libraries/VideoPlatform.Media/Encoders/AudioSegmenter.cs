@@ -23,6 +23,7 @@ internal static class AudioSegmenter
     public static async IAsyncEnumerable<TrackPart> SplitAsync(
         MediaPlan plan,
         AudioTrackPlan track,
+        AudioPart range,
         long originTicks,
         Stream file,
         string scratchDir,
@@ -36,11 +37,11 @@ internal static class AudioSegmenter
         var reader = new FragmentReader(file);
         var init = await reader.ReadInitAsync(ct);
         var initFile = await MediaFile.WriteAsync(scratchDir, $"audio/{track.Name}/init.mp4", init.Content, "video/mp4", ct);
-        var written = 0;
+        var written = range.FirstSegment;
         var pending = new List<Sample>();
         Queue<TrackPart> held = [];
         var shift = (OutputClock.ShiftTicks + originTicks) * init.Timescale / VideoPlan.Timescale;
-        using var cuts = Cuts(plan, track, init.Timescale).GetEnumerator();
+        using var cuts = Cuts(plan, track, init.Timescale).Skip(range.FirstSegment).GetEnumerator();
         cuts.MoveNext();
 
         while (await reader.ReadFragmentAsync(ct) is { } fragment)
@@ -48,7 +49,7 @@ internal static class AudioSegmenter
             foreach (
                 var sample in fragment
                     .Select(sample => sample with { Presentation = sample.Presentation - shift })
-                    .Where(sample => sample.Presentation >= 0)
+                    .Where(sample => range.Contains(sample.Presentation, init.Timescale))
             )
             {
                 if (pending.Count > 0 && sample.Presentation + (sample.Duration / 2) > cuts.Current)
@@ -95,14 +96,14 @@ internal static class AudioSegmenter
         }
     }
 
+    /// <summary>Returns the cut at which each segment begins, in ticks.</summary>
+    public static List<long> Starts(MediaPlan plan, AudioTrackPlan track) =>
+        [0, .. Cuts(plan, track, VideoPlan.Timescale).TakeWhile(cut => cut < long.MaxValue)];
+
     /// <summary>Returns the maximum length of a segment, before it is encoded.</summary>
     public static double MaxSeconds(MediaPlan plan, AudioTrackPlan track)
     {
-        var times = Cuts(plan, track, VideoPlan.Timescale)
-            .TakeWhile(cut => cut < long.MaxValue)
-            .Prepend(0)
-            .Append((long)(plan.EndOf(track) * VideoPlan.Timescale))
-            .ToList();
+        var times = Starts(plan, track).Append((long)(plan.EndOf(track) * VideoPlan.Timescale)).ToList();
         return VideoPlan.SecondsOf(times.Zip(times.Skip(1), (start, end) => end - start).Max()) + ToleranceSeconds;
     }
 

@@ -29,6 +29,7 @@ internal sealed record FfmpegCommand
             Arguments = arguments,
             WorkDir = workDir,
             SourcePath = sourcePath,
+            Niceness = settings.IsAwaited ? 0 : FfmpegSandbox.DefaultNiceness,
             StallTimeout = TimeSpan.FromSeconds(settings.StallTimeoutSeconds),
             TotalTimeout = TimeSpan.FromSeconds(settings.TaskTimeoutSeconds),
         };

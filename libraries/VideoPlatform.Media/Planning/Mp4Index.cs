@@ -106,11 +106,22 @@ internal sealed record Mp4Index(IReadOnlyDictionary<int, SampleTable> Tracks, lo
     private static int LastUntil(double[] times, double end) => Math.Max(0, Array.FindLastIndex(times, time => time <= end));
 
     /// <summary>Returns the bytes that ffmpeg reads if it discards the video.</summary>
-    public IEnumerable<(long Start, long End)> AudioRanges() =>
-        Tracks
-            .Values.Where(track => !track.IsVideo)
-            .SelectMany(track => track.Offsets.Select((offset, sample) => (offset, track.EndOf(sample))))
-            .Concat([(0, ProbedBytes), (MediaEnd, long.MaxValue)]);
+    /// <param name="seekSeconds">The audio is read from the video's key frame before this time.</param>
+    public IEnumerable<(long Start, long End)> AudioRanges(double? seekSeconds, double? untilSeconds)
+    {
+        var keys = KeyFrameSeconds();
+        var start = seekSeconds is { } seek ? Math.Min(seek, keys[LastUntil(keys, seek - SeekToleranceSeconds)]) - 1 : double.MinValue;
+        var samples =
+            from track in Tracks.Values
+            where !track.IsVideo
+            from sample in Enumerable.Range(0, track.Count).Where(sample => IsRead(track, sample))
+            select (track.Offsets[sample], track.EndOf(sample));
+        return samples.Concat([(0, ProbedBytes), (MediaEnd, long.MaxValue)]);
+
+        // A seek beyond a track's end finds its last sample.
+        bool IsRead(SampleTable track, int sample) =>
+            (track.SecondsOf(sample) >= start || sample == track.Count - 1) && track.SecondsOf(sample) <= (untilSeconds ?? double.MaxValue);
+    }
 
     /// <summary>Finds how much of the file each segment and each chunk of a plan needs.</summary>
     public SourceLayout LayoutOf(MediaPlan plan, SourceIndex index, double startSeconds)

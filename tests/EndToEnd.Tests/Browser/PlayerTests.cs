@@ -79,12 +79,12 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
         await platform.HitAsync(FaultPoint.TaskFinalize);
         await using (await StoppedProcesses.StopAsync(platform)) // the other worker would take over after a lease
         {
-            await _visitor.VideoAsync("video.src.includes('early=1') && video.duration > 39 && video.duration < 41");
+            await _visitor.VideoAsync("video.src.includes('seekable=1') && video.duration > 39 && video.duration < 41");
             await Page.Keyboard.PressAsync("l");
             await _visitor.VideoAsync("video.currentTime >= 10 && !video.seeking");
         }
 
-        await _visitor.VideoAsync("!video.src.includes('early=1') && video.readyState > 0 && video.currentTime >= 10");
+        await _visitor.VideoAsync("!video.src.includes('seekable=1') && video.readyState > 0 && video.currentTime >= 10");
         Assert.Empty(_visitor.Errors);
     }
 

@@ -82,6 +82,55 @@ public sealed class Library : IAsyncDisposable
         return (id, jobId);
     }
 
+    /// <summary>Stores a job's outline, with a chunk task for each segment. The task's ordinal is the segment's index.</summary>
+    public Task PlanAsync(Guid jobId, Catalogue version)
+    {
+        int[] tasks = [.. Enumerable.Range(0, version.Video[0].Segments.Count)];
+        var tracks = version.Tracks.Select(track => new OutlinedTrack(
+            track.Name,
+            track.Codecs,
+            track.PeakBandwidth,
+            [.. track.Segments.Select(track.SecondsOf)],
+            tasks
+        )
+        {
+            Video = track is VideoRendition video ? new(video.Width, video.Height, video.FrameRate) : null,
+            Audio = track is AudioRendition audio ? new(audio.Label, audio.Language, audio.Channels, audio.IsDefault) : null,
+        });
+        return ExecuteAsync(
+            """
+            with planned as (insert into outlines (job_id, outline) values ($1, $2::jsonb))
+            insert into tasks (id, job_id, video_id, kind, ordinal, state, priority, job_sequence)
+            select gen_random_uuid(), id, video_id, 'chunk', unnest($3), 'runnable', 5, 1 from jobs where id = $1
+            """,
+            jobId,
+            JsonSerializer.Serialize(new(version.Version, 6, [.. tracks], "360p"), MediaJson.Default.VersionOutline),
+            tasks
+        );
+    }
+
+    /// <summary>Gives a job up, and plans another version of its video.</summary>
+    public async Task PlanAgainAsync(Guid jobId, Catalogue version)
+    {
+        var next = Guid.CreateVersion7();
+        await ExecuteAsync("update jobs set state = 'cancelled' where id = $1", jobId);
+        await ExecuteAsync(
+            "insert into jobs (id, video_id, state, version) select $2, video_id, 'processing', $3 from jobs where id = $1",
+            jobId,
+            next,
+            version.Version
+        );
+        await PlanAsync(next, version);
+    }
+
+    public Task<List<int>> WantedAsync(Guid jobId) =>
+        _database.Source.ListAsync(
+            "select ordinal from tasks where job_id = $1 and wanted_at is not null order by 1",
+            [jobId],
+            row => row.GetInt32(0),
+            Ct
+        );
+
     /// <summary>Publishes segments of a version before it is READY, as a committed task does.</summary>
     /// <param name="version">The finished version, whose objects are stored already.</param>
     /// <param name="count">The number of segments from <paramref name="first"/> on.</param>
