@@ -24,7 +24,7 @@ public sealed class SeekableEndpoints(
     /// <summary>All requests for a video share one read of the database in this time.</summary>
     private static readonly TimeSpan _readEvery = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Players repeat a request only after a 5xx. After a 503, the gateway would avoid this replica and wait at the next.</summary>
+    /// <summary>Players retry only a 5xx. After a 503, the gateway would avoid this replica and wait at the next.</summary>
     private static readonly ProblemResult _pending = Problems.SegmentPending.ToResult(retryAfterSeconds: 1);
 
     /// <returns><see langword="false"/> if the request gets the same response as without the parameter.</returns>

@@ -19,7 +19,8 @@ public static class ChunkRuns
         var missing = all.Except(earlier?.Renditions.Select(part => part.Name) ?? []).ToList();
         var now = missing.Intersect(wanted).ToList() is [_, ..] some ? some : missing;
         var isLast = now.Count == missing.Count;
-        chunk = (isLast ? chunk : chunk with { TileTicks = [], PosterTick = null }) with { Renditions = now.Count < all.Count ? now : chunk.Renditions };
+        chunk = isLast ? chunk : chunk with { TileTicks = [], PosterTick = null };
+        chunk = now.Count < all.Count ? chunk with { Renditions = now } : chunk;
         return (plan with { Chunks = [.. plan.Chunks.Select(each => each.Index == index ? chunk : each)] }, isLast);
     }
 

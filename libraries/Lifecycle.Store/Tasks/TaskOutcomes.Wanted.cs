@@ -5,7 +5,7 @@ namespace Lifecycle.Store.Tasks;
 /// <summary>Stores what viewers need to ask for a segment, and the renditions that were made for them (ADR 54).</summary>
 public sealed partial class TaskOutcomes
 {
-    /// <summary>Ends a run that has made only some renditions of its chunk. The task returns to its place without spending an attempt.</summary>
+    /// <summary>Ends a run that has made only some renditions of its chunk. The task returns to its place.</summary>
     /// <param name="output">The next run's <see cref="ClaimedTask.EarlierOutput"/>.</param>
     public Task<RunEnd> CompleteWantedAsync(ClaimedTask task, string output, EarlySegments early, CancellationToken ct) =>
         EndAsync(

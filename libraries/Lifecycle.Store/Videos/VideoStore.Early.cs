@@ -57,7 +57,7 @@ public sealed partial class VideoStore
             ct
         );
 
-    /// <summary>Moves the task of a segment, and the track's next task, to the front of the owner's. Call it each second while waiting.</summary>
+    /// <summary>Moves a segment's task and the next to the front of the owner's. Call it each second while waiting.</summary>
     /// <param name="index"><see langword="null"/> for the initialization segment, which does not tell where the viewer is.</param>
     public Task WantAsync(Guid jobId, OutlinedTrack track, int? index, CancellationToken ct)
     {
