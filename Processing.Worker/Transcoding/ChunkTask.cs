@@ -28,6 +28,11 @@ public sealed class ChunkTask(
         var index = task.Ordinal - OutlineBuilder.FirstChunkOrdinal;
         var earlier = task.EarlierOutput is { } json ? JsonSerializer.Deserialize(json, TaskJson.Default.TaskOutputChunkResult) : null;
         var (run, isLastRun) = ChunkRuns.Next(plan.Result.Awaited(task.IsAwaited), index, earlier?.Result, task.WantedTracks);
+        if (run.CopiesTop && await outcomes.HasRepeatedChunksAsync(task.JobId, ct))
+        {
+            run = run.WithoutCopy(); // some chunk could not copy its frames (ADR 55)
+        }
+
         var encoding = encoder.EncodeAsync(run, index, source.File, scratch, isLastRun ? progress : null, ct);
         // Out of order, a chunk would download and hash all that precedes it. Later chunks make up for it.
         var isWanted = task.WantedTracks.Count > 0;
