@@ -8,6 +8,7 @@ using Processing.Worker;
 using Processing.Worker.Distribution;
 using Processing.Worker.Edge;
 using Processing.Worker.Live;
+using Processing.Worker.Optimizing;
 using Processing.Worker.Pool;
 using Processing.Worker.Tasks;
 using VideoPlatform.ServiceDefaults;
@@ -26,8 +27,8 @@ builder.Services.AddTaskStore().AddWorkerStore().AddVideoStore().AddChunkUploadS
 // 3. What all tasks need, the chunk store and its edge copies, and all kinds of tasks.
 builder.Services.AddTasks().AddDistribution().AddEdge().AddTaskKinds();
 
-// 4. The pool that claims tasks once a test clip is encoded, live streams, and periodic maintenance.
-builder.Services.AddPool().AddTestClip().AddLive().AddMaintenance();
+// 4. The pool that claims tasks once a test clip is encoded, live streams, periodic maintenance, and work for idle time.
+builder.Services.AddPool().AddTestClip().AddLive().AddMaintenance().AddOptimizing();
 
 var app = builder.Build();
 app.UseServiceDefaults();

@@ -30,6 +30,11 @@ public sealed record Catalogue
     /// <summary>The default track first. Empty for a source without audio.</summary>
     public required IReadOnlyList<AudioRendition> Audio { get; init; }
 
+    /// <summary>AV1 and HDR renditions. They are apart from <see cref="Video"/>, whose readers expect what every device plays.</summary>
+    public IReadOnlyList<VideoRendition>? Alternatives { get; init; }
+
+    public OptimizationReport? Optimization { get; init; }
+
     public StoredObject? Poster { get; init; }
 
     public Storyboard? Storyboard { get; init; }
@@ -96,6 +101,9 @@ public sealed record VideoRendition : Track
 
     /// <summary>Frames per second, with at most 3 decimals. For a variable frame rate, the highest sustained rate.</summary>
     public required double FrameRate { get; init; }
+
+    /// <summary>PQ or HLG, or <see langword="null"/> for SDR.</summary>
+    public string? VideoRange { get; init; }
 }
 
 /// <summary>One audio track of the source, encoded once.</summary>

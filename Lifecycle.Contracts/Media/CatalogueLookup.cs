@@ -4,7 +4,7 @@ public static class CatalogueLookup
 {
     extension(Catalogue catalogue)
     {
-        public IEnumerable<Track> Tracks => catalogue.Video.Concat<Track>(catalogue.Audio);
+        public IEnumerable<Track> Tracks => catalogue.Video.Concat<Track>(catalogue.Audio).Concat(catalogue.Alternatives ?? []);
 
         /// <returns>The object, or <see langword="null"/> if the catalogue has no such version, track or index.</returns>
         public StoredObject? Find(SegmentId id)

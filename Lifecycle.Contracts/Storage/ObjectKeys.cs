@@ -32,11 +32,14 @@ public static class ObjectKeys
     /// <summary>The outputs of jobs that make no version of the video, such as transcodes.</summary>
     public static string JobOutputs(Guid videoId) => $"{Outputs(videoId)}v0/";
 
+    /// <summary>What the job of one version wrote.</summary>
+    public static string Version(Guid videoId, int version) => $"{Outputs(videoId)}v{version}/";
+
     /// <summary>All outputs of all versions.</summary>
     public static string Outputs(Guid videoId) => $"{Video(videoId)}out/";
 
     /// <summary>The prefix of all objects that one lease wrote.</summary>
-    public static string Lease(Guid videoId, int version, long leaseToken) => $"{Outputs(videoId)}v{version}/{leaseToken}/";
+    public static string Lease(Guid videoId, int version, long leaseToken) => $"{Version(videoId, version)}{leaseToken}/";
 
     /// <param name="name">A relative name of letters, digits and <c>- _ . /</c>. It cannot leave the lease's prefix.</param>
     /// <exception cref="ArgumentException">The name could leave the prefix.</exception>

@@ -11,6 +11,7 @@ public sealed class PoolSlots(WorkerOptions options)
 {
     private readonly Lock _gate = new();
     private readonly List<PoolSlot> _tasks = [];
+    private readonly List<PoolSlot> _idleWork = [];
     private readonly List<LiveSlot> _live = [];
     private readonly ChangeSignal _changed = new();
     private long _livePixelsPerSecond = options.LivePixelsPerSecond;
@@ -27,9 +28,13 @@ public sealed class PoolSlots(WorkerOptions options)
     }
 
     /// <summary>Slots held by tasks and live sessions.</summary>
-    public int Busy => Locked(() => Math.Min(Held, Total));
+    public int Busy => Locked(() => Math.Min(Held + HeldByIdleWork, Total));
 
-    public int Free => Total - Busy;
+    /// <summary>Includes the slots of idle work, which any other work preempts.</summary>
+    public int Free => Locked(() => Math.Max(0, Total - Held));
+
+    /// <summary>None before the capacity for live streams is measured, because that waits for a worker without any work.</summary>
+    public int FreeForIdleWork => LivePixelsPerSecond is null ? 0 : Locked(() => Total - Held - _kept - HeldByIdleWork);
 
     /// <summary>Free slots that are not kept for a recording.</summary>
     public int FreeForTasks => Locked(() => Total - Held - _kept);
@@ -46,6 +51,8 @@ public sealed class PoolSlots(WorkerOptions options)
     public Task Changed => _changed.Next;
 
     private int Held => _tasks.Sum(task => task.Slots) + HeldByLive;
+
+    private int HeldByIdleWork => _idleWork.Sum(task => task.Slots);
 
     private int HeldByLive => _live.Where(session => session.IsTaken).Sum(session => session.Slots);
 
@@ -77,7 +84,15 @@ public sealed class PoolSlots(WorkerOptions options)
         return slot;
     }
 
-    internal void End(PoolSlot slot) => Change(() => _tasks.Remove(slot));
+    /// <summary>Holds slots until disposed, for work that is preempted as soon as anything else takes them.</summary>
+    public PoolSlot BeginIdleWork(int count, CancellationToken stopping)
+    {
+        PoolSlot slot = new(this, count, priority: 0, CancellationTokenSource.CreateLinkedTokenSource(stopping));
+        Change(() => _idleWork.Add(slot));
+        return slot;
+    }
+
+    internal void End(PoolSlot slot) => Change(() => _ = _tasks.Remove(slot) || _idleWork.Remove(slot));
 
     /// <summary>Reserves slots for a live session until disposed. Tasks can use them until <see cref="LiveSlot.Take"/>.</summary>
     public LiveSlot ReserveForLive(int slots)
@@ -136,11 +151,15 @@ public sealed class PoolSlots(WorkerOptions options)
 
     private void Change(Action change)
     {
+        List<PoolSlot> displaced;
         lock (_gate)
         {
             change();
+            var room = Total - Held - _kept;
+            displaced = [.. _idleWork.Where(task => !task.Stop.IsCancellationRequested).SkipWhile(task => (room -= task.Slots) >= 0)];
         }
 
+        displaced.ForEach(task => task.Preempt());
         _changed.Set();
     }
 }

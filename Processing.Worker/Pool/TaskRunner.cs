@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Lifecycle.Contracts.Videos;
 using Processing.Worker.Tasks;
 using Storage.Protocol.Chunks;
 
@@ -35,7 +36,11 @@ public sealed partial class TaskRunner(
                 ["Attempt"] = task.Attempt,
             }
         );
-        metrics.Claimed(task.Kind, task.Waited);
+        if (!task.IsIdleWork)
+        {
+            metrics.Claimed(task.Kind, task.Waited);
+        }
+
         var started = time.GetTimestamp();
         LatestProgress progress = new();
         var response = HeartbeatResponse.Continue;
@@ -51,7 +56,9 @@ public sealed partial class TaskRunner(
         try
         {
             using var folder = scratch.Create(task.LeaseToken);
-            var handler = handlers.GetRequiredKeyedService<ITaskHandler>((task.Job, task.Kind));
+            var handler = handlers.GetRequiredKeyedService<ITaskHandler>(
+                task.IsIdleWork ? (EditKind.Optimize, task.Kind) : (object)(task.Job, task.Kind)
+            );
             var end = await handler.RunAsync(new(task, folder.Path, progress, stop.Token));
             await faults.PassAsync(FaultPoint.TaskAfterCommit, CancellationToken.None);
             Log.Ended(logger, task.Kind, task.Ordinal, task.VideoId, end, time.GetElapsedTime(started).TotalSeconds);

@@ -134,7 +134,8 @@ public sealed partial class WorkLoop(
 
     private void Start(ClaimedTask task, int free, CancellationToken ct)
     {
-        _running.Add(PoolSlots.Run(slots.Begin(task.Slots, task.Priority, ct), slot => runner.RunAsync(task, slot.Stop)));
+        var held = task.IsIdleWork ? slots.BeginIdleWork(task.Slots, ct) : slots.Begin(task.Slots, task.Priority, ct);
+        _running.Add(PoolSlots.Run(held, slot => runner.RunAsync(task, slot.Stop)));
         if (task.Slots > free)
         {
             _extra[task.Kind] = _running[^1];
@@ -157,10 +158,17 @@ public sealed partial class WorkLoop(
     {
         try
         {
-            // A claim that finds nothing takes five statements.
-            if (!pace.IsQuiet || await queue.DepthAsync(ct) > 0)
+            // A claim that finds nothing takes six statements.
+            if (!pace.IsQuiet || await queue.HasWorkAsync(ct))
             {
-                return await queue.ClaimAsync(await identity.GetAsync(ct), room, ct);
+                var id = await identity.GetAsync(ct);
+                var claim = await queue.ClaimAsync(id, room, ct);
+                return claim is { Task: null, IsFull: false } && slots.FreeForIdleWork is > 0 and var unused
+                    ? claim with
+                    {
+                        Task = await queue.ClaimIdleAsync(id, room with { Free = unused }, ct),
+                    }
+                    : claim;
             }
         }
         catch (Exception exception) when (Outages.IsOutage(exception))

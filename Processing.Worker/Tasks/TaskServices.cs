@@ -9,9 +9,11 @@ internal static class TaskServices
     {
         services.AddValidatedOptions<WorkerOptions>(WorkerOptions.Section);
         services.AddValidatedOptions<TranscoderOptions>(TranscoderOptions.Section);
+        services.AddValidatedOptions<EncodingOptions>(EncodingOptions.Section);
         return services
             .AddSingleton(provider => provider.GetOptions<WorkerOptions>())
             .AddSingleton(provider => provider.GetOptions<TranscoderOptions>())
+            .AddSingleton(provider => provider.GetOptions<EncodingOptions>())
             .AddSingleton(provider =>
                 provider.GetRequiredService<WorkerOptions>().RetryDelaysSeconds is { Count: > 0 } delays
                     ? new RetrySchedule { Delays = [.. delays.Select(TimeSpan.FromSeconds)] }

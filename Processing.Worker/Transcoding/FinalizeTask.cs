@@ -18,6 +18,13 @@ public sealed class FinalizeTask(
 
     public async Task<RunEnd> RunAsync(TaskContext context)
     {
+        var (plan, finalized) = await JoinAsync(context);
+        var media = JsonSerializer.Serialize(plan.Source with { Warnings = finalized.Report.Warnings }, TaskJson.Default.SourceInfo);
+        return await PublishAsync(context, finalized, media);
+    }
+
+    internal async Task<(MediaPlan Plan, FinalizedMedia Joined)> JoinAsync(TaskContext context)
+    {
         var (task, ct) = (context.Task, context.Stop);
         await faults.PassAsync(FaultPoint.TaskFinalize, ct);
         var planned = await files.PlanAsync(task, ct);
@@ -42,7 +49,13 @@ public sealed class FinalizeTask(
             file => context.Stored(file, leases[file.Name])
         );
         // What players could load before is part of the version. It differs from the results only where a task was repeated.
-        var finalized = encoded with { Catalogue = (await outcomes.EarlyAsync(task.JobId, ct)).KeepIn(encoded.Catalogue) };
+        return (plan, encoded with { Catalogue = (await outcomes.EarlyAsync(task.JobId, ct)).KeepIn(encoded.Catalogue) });
+    }
+
+    /// <param name="media">The source's properties, as JSON.</param>
+    internal async Task<RunEnd> PublishAsync(TaskContext context, FinalizedMedia finalized, string media)
+    {
+        var (task, ct) = (context.Task, context.Stop);
         var report = await CheckStoredAsync(context, finalized);
         if (!report.Passed)
         {
@@ -58,7 +71,7 @@ public sealed class FinalizeTask(
             new(
                 JsonSerializer.Serialize(finalized.Catalogue, MediaJson.Default.Catalogue),
                 JsonSerializer.Serialize(report, MediaJson.Default.ConformanceReport),
-                JsonSerializer.Serialize(plan.Source with { Warnings = report.Warnings }, TaskJson.Default.SourceInfo)
+                media
             ),
             ct
         );

@@ -14,6 +14,7 @@ public sealed class PlanTask(
     TaskOutcomes outcomes,
     JobStore jobs,
     FaultPoints faults,
+    EncodingOptions encoding,
     WorkerOptions options
 ) : ITaskHandler
 {
@@ -30,7 +31,7 @@ public sealed class PlanTask(
         using var source = await sources.OpenAsync(task, ct);
         var settings = task.Job switch
         {
-            JobKind.Ingest => JobSettings.Ingest(options),
+            JobKind.Ingest => encoding.WithCaps(JobSettings.Ingest(options)),
             JobKind.Distribute => JobSettings.Distribute(options),
             _ => JobSettings.Transcode(options, await jobs.TranscodeConfigAsync(task, ct)),
         };
@@ -47,7 +48,7 @@ public sealed class PlanTask(
         return await outcomes.CompletePlanAsync(task, output, work, ct);
     }
 
-    private static PlannedWork Work(MediaPlan plan, JobKind kind)
+    internal static PlannedWork Work(MediaPlan plan, JobKind kind)
     {
         var slots = plan.Video?.Renditions.Max(each => TranscodeFormats.SlotsOf(each.Encoding.Codec, (long)each.Width * each.Height));
         var audio = OutlineBuilder.AudioTasks(plan);

@@ -37,10 +37,19 @@ public static class DashWriter
     private static IEnumerable<object[]> AdaptationSets(Presentation presentation)
     {
         var query = presentation.Query;
-        // A player switches within a set, which needs one codec.
-        foreach (var ladder in presentation.Tracks.Where(track => track.Video is not null).GroupBy(track => track.Codecs.Split('.')[0]))
+        // A player switches within a set, which needs one codec and one dynamic range.
+        foreach (
+            var ladder in presentation
+                .Tracks.Where(track => track.Video is not null)
+                .GroupBy(track => (track.Codecs.Split('.')[0], track.Video!.Range))
+        )
         {
-            yield return [Media("video"), ladder.Select(track => Representation(track, query, Geometry(track.Video!)))];
+            yield return
+            [
+                Media("video"),
+                Colours(ladder.Key.Range),
+                ladder.Select(track => Representation(track, query, Geometry(track.Video!))),
+            ];
         }
 
         foreach (var track in presentation.Tracks)
@@ -64,6 +73,17 @@ public static class DashWriter
 
     private static XAttribute[] Media(string kind) =>
         [Is("contentType", kind), Is("mimeType", $"{kind}/mp4"), Is("segmentAlignment", true), Is("startWithSAP", 1)];
+
+    /// <summary>Code points of ISO/IEC 23091-2. They are essential, so a player that does not know HDR skips the set.</summary>
+    private static XElement[] Colours(string? range) =>
+        range is "PQ" or "HLG"
+            ?
+            [
+                Descriptor("EssentialProperty", "urn:mpeg:mpegB:cicp:ColourPrimaries", 9),
+                Descriptor("EssentialProperty", "urn:mpeg:mpegB:cicp:MatrixCoefficients", 9),
+                Descriptor("EssentialProperty", "urn:mpeg:mpegB:cicp:TransferCharacteristics", range == "PQ" ? 16 : 18),
+            ]
+            : [];
 
     private static XAttribute?[] Geometry(PresentedVideo video) =>
         [

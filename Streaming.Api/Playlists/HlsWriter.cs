@@ -52,7 +52,7 @@ public static class HlsWriter
 
         var first = video.Find(track => track.Name == presentation.FirstVariant)
             ?? video.Find(track => Math.Min(track.Video!.Width, track.Video.Height) <= FirstVariantShortSide)
-            ?? video[^1];
+            ?? video.MinBy(track => track.Video!.Height);
         foreach (var track in video.OrderBy(track => track != first))
         {
             text.Append(Variant(track, audio)).Append(track.Video?.FrameRate is { } rate ? $",FRAME-RATE={rate:0.000}" : "").Append(group);
@@ -128,7 +128,8 @@ public static class HlsWriter
         $"#EXT-X-{tag}:BANDWIDTH={track.Peak + audio.Select(each => each.Peak).DefaultIfEmpty().Max()}"
         + $",AVERAGE-BANDWIDTH={track.Average + audio.Select(each => each.Average).DefaultIfEmpty().Max()}"
         + $",CODECS=\"{string.Join(',', audio.Prepend(track).Select(each => each.Codecs).Distinct())}\""
-        + (track.Video is { } video ? $",RESOLUTION={video.Width}x{video.Height}" : "");
+        + (track.Video is { } video ? $",RESOLUTION={video.Width}x{video.Height}" : "")
+        + (track.Video?.Range is { } range ? $",VIDEO-RANGE={range}" : "");
 
     private static void AppendAudio(StringBuilder text, PresentedAudio audio, string address)
     {

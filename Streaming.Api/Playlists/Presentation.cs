@@ -41,6 +41,7 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
 
     public static Presentation Of(Catalogue catalogue)
     {
+        var sdr = catalogue.Alternatives is { Count: > 0 } ? "SDR" : null;
         var longest = catalogue.Tracks.SelectMany(track => track.Segments.Select(track.SecondsOf)).Append(1).Max();
         return new(
             catalogue.Extent == Extent.Whole ? PresentationKind.Finished : PresentationKind.Early,
@@ -55,7 +56,7 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
         PresentedTrack Present(Track track) =>
             new(track.Name, track.Codecs, track.PeakBandwidth, track.AverageBandwidth, SegmentsOf(track))
             {
-                Video = track is VideoRendition video ? new(video.Width, video.Height, video.FrameRate) : null,
+                Video = track is VideoRendition video ? new(video.Width, video.Height, video.FrameRate, video.VideoRange ?? sdr) : null,
                 Audio = track is AudioRendition audio ? new(audio.Label, audio.Language, audio.Channels, audio.IsDefault) : null,
                 Timescale = track.Timescale,
                 Start = track.Segments is [var first, ..] ? first.Start : 0,
@@ -89,7 +90,8 @@ public sealed record PresentedTrack(string Name, string Codecs, long Peak, long 
     public bool IsRetired { get; init; }
 }
 
-public sealed record PresentedVideo(int Width, int Height, double? FrameRate);
+/// <param name="Range">SDR, PQ or HLG. <see langword="null"/> if the presentation has only SDR in one codec.</param>
+public sealed record PresentedVideo(int Width, int Height, double? FrameRate, string? Range = null);
 
 public sealed record PresentedAudio(string Label, string Language, int Channels, bool IsDefault);
 

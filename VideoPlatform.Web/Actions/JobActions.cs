@@ -36,6 +36,12 @@ internal static class JobActions
             return context.Done("Deleted.");
         });
         own.MapPost("/{of:regex(^(jobs|videos)$)}/{id:guid}/retry", RetryAsync);
+        own.MapPost("/videos/{id:guid}/optimize", async (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
+        {
+            var body = new { normalize_loudness = bool.TryParse(form["loudness"], out var normalizes) ? normalizes : (bool?)null };
+            using var started = await api.SendAsync(HttpMethod.Post, $"/api/v1/videos/{id}/optimization", body);
+            return context.Done("It will be optimised in idle time.");
+        });
         own.MapGet("/jobs/{id:guid}/download", DownloadAsync);
     }
 

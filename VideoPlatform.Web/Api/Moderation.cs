@@ -19,10 +19,10 @@ public sealed record ReportList(IReadOnlyList<ReportInfo> Reports, string? Next)
 
 public sealed record TransferInfo(int Transferred, bool Complete);
 
-public sealed record BytesInfo(long Source, long Renditions, long Outputs, long Live, long Total, long Deleted)
+public sealed record BytesInfo(long Source, long Renditions, long Outputs, long Live, long Total, long Deleted, long Exempt = 0)
 {
     /// <summary>What counts towards the quota.</summary>
-    public long Counted => Total - Live - Deleted;
+    public long Counted => Total - Live - Deleted - Exempt;
 }
 
 public sealed record AccountUsageInfo(Guid Id, string Email, BytesInfo Bytes, long Quota, bool HasOwnQuota);

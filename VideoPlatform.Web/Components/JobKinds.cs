@@ -8,6 +8,7 @@ internal static class JobKinds
     public static string LabelOf(string kind) =>
         kind switch
         {
+            "optimize" => Text("Optimised version"),
             "distribute" => Text("Copy to the chunk store"),
             "edge" => Text("Copy on the storage nodes"),
             _ => Text("Adaptive stream"),

@@ -4,6 +4,7 @@ import 'media-chrome';
 import 'media-chrome/menu';
 import { beacon } from './player/beacon.ts';
 import { chapters } from './player/chapters.ts';
+import { codecs } from './player/codecs.ts';
 import { isEarly, seekable } from './player/early.ts';
 import { failures } from './player/failures.js';
 import { keys } from './player/keys.js';
@@ -33,6 +34,7 @@ function prepare(player) {
   chapters(player, video);
   moments(player, video);
   next(player, video);
+  codecs(player, video);
   quality(player, video);
   seekable(video);
   beacon(player, video);

@@ -105,7 +105,12 @@ public sealed class Platform : IAsyncDisposable
             return;
         }
 
-        Dictionary<string, string> worker = new(StringComparer.Ordinal) { ["Worker__Slots"] = "1", ["Worker__Threads"] = "1" };
+        Dictionary<string, string> worker = new(StringComparer.Ordinal)
+        {
+            ["Worker__Slots"] = "1",
+            ["Worker__Threads"] = "1",
+            ["Encoding__Optimize"] = "off",
+        };
         if (!options.HasOpening)
         {
             worker["Worker__OpeningSegments"] = "0";

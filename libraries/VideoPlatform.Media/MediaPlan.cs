@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Lifecycle.Contracts.Media;
+using VideoPlatform.Media.Optimizing;
 
 namespace VideoPlatform.Media;
 
@@ -23,6 +24,8 @@ public sealed record MediaPlan : IJsonOnDeserialized
 
     /// <summary><see langword="null"/> in plans of earlier releases.</summary>
     public SourceAccount? Account { get; init; }
+
+    public OptimizationPlan? Optimization { get; init; }
 
     /// <summary>The files that the plan task made.</summary>
     internal IEnumerable<MediaFile> Files => new[] { Normalized, Cover }.OfType<MediaFile>().Concat(Copied?.Files ?? []);
@@ -66,7 +69,7 @@ public sealed record MediaPlan : IJsonOnDeserialized
     [JsonIgnore]
     public bool HasOpening => Chunks is [{ Renditions: not null }, ..];
 
-    internal bool CopiesTop => Video?.Renditions[0].IsCopied == true;
+    internal bool CopiesTop => Video?.Renditions is [{ IsCopied: true }, ..];
 
     /// <summary>Release 09ba5978 ignores copies and tuning, so its chunks would not join those of later workers.</summary>
     internal bool NeedsLaterWorker => CopiesTop || (Chunks.Count > 1 && Settings.Tuning is not null);
@@ -148,7 +151,10 @@ public sealed record SourceAccount(IReadOnlyList<SourceEntry> Entries, double Du
             : new("top rendition", "converted", $"The frames were encoded: {refusal}.");
 
     internal SourceAccount With(SourceEntry entry) =>
-        this with { Entries = [.. Entries.Select(each => each.Subject == entry.Subject ? entry : each)] };
+        this with
+        {
+            Entries = [.. Entries.Select(each => each.Subject == entry.Subject ? entry : each)],
+        };
 }
 
 /// <summary>The picture and its renditions. Times are in ticks of 1/90000 s from the origin.</summary>
@@ -270,10 +276,16 @@ public enum ColourConversion
 
     /// <summary>Standard primaries with a matrix that players do not expect.</summary>
     OtherMatrix,
+
+    /// <summary>HDR for renditions that keep it, in 10 bits.</summary>
+    KeptHdr,
 }
 
 /// <summary>Colour description of the output, in ffmpeg's names.</summary>
-public sealed record OutputColours(string Matrix, string Primaries, string Transfer);
+public sealed record OutputColours(string Matrix, string Primaries, string Transfer)
+{
+    internal bool IsHdr => Transfer is "smpte2084" or "arib-std-b67";
+}
 
 /// <param name="Name">The rendition's name in the catalogue: <c>720p</c>.</param>
 /// <param name="Level">H.264 level in x264's notation: <c>4.0</c>.</param>
@@ -296,7 +308,7 @@ public sealed record RenditionPlan(string Name, int Width, int Height, int MaxKb
 /// <param name="Bitrate">Average bit rate in bit/s. It replaces the rate factor.</param>
 public sealed record VideoEncoding(string Codec, string PixelFormat, string Preset, double Crf, long? Bitrate = null)
 {
-    /// <summary>x264's parameters that differ from the preset. A plan carries them, because its chunks must agree.</summary>
+    /// <summary>The encoder's parameters that differ from the preset. A plan carries them, because its chunks must agree.</summary>
     public string? Tuning { get; init; }
 }
 
@@ -364,6 +376,9 @@ public sealed record AudioTrackPlan(
     public int SourceChannels { get; init; }
 
     public ChannelMix Mix { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public double GainDb { get; init; }
 
     /// <summary>Set if the source has a stream for each speaker.</summary>
     public IReadOnlyList<AudioInput>? Parts { get; init; }

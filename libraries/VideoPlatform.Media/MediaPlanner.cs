@@ -258,7 +258,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             MaxFrameGap = shown.MaxGap,
             Picture = picture,
             Renditions = LadderPlanner.Plan(picture.Width, picture.Height, rate, settings),
-            Segments = SegmentPlanner.Plan(shown, origin, settings.SegmentSeconds),
+            Segments = SegmentPlanner.Plan(shown, origin, settings.SegmentSeconds, settings.SegmentStarts),
             EndTicks = end,
             Kept = settings.Trims ? new(kept.First, kept.Ticks[^1]) : null,
             Storyboard = StoryboardPlanner.Plan(VideoPlan.SecondsOf(end), picture, settings),

@@ -13,6 +13,9 @@ public sealed record MediaSettings
     /// <summary>Target length of a segment. Actual segments end at a frame and differ by up to a fifth.</summary>
     public double SegmentSeconds { get; init; } = 6;
 
+    /// <summary>The cuts of another version to use instead, in ticks from the origin.</summary>
+    internal IReadOnlyList<long>? SegmentStarts { get; init; }
+
     /// <summary>Segments in a chunk. The last few chunks of a video have one each, so that workers finish together.</summary>
     public int ChunkSegments { get; init; } = 2;
 

@@ -146,7 +146,7 @@ internal sealed class TestPlatform : IAsyncDisposable
     }
 
     /// <summary>Starts a worker as a process.</summary>
-    public ProductProcess StartWorker()
+    public ProductProcess StartWorker(params (string Name, string Value)[] more)
     {
         var scratch = _folder.CreateSubdirectory($"scratch-{Guid.NewGuid():N}");
         File.SetUnixFileMode(scratch.FullName, (UnixFileMode)0b111_101_101);
@@ -164,6 +164,7 @@ internal sealed class TestPlatform : IAsyncDisposable
             ("Worker:Preset", "ultrafast"),
             ("Worker:LivePixelsPerSecond", "40000000"),
             ("Streams:ResumeWithinSeconds", "2"),
+            .. more,
         ];
         ProductProcess worker = new(
             Repository.ProgramOf("Processing.Worker"),

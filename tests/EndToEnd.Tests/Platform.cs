@@ -282,6 +282,8 @@ public sealed class Platform : IAsyncLifetime
             ("Worker__ScratchPath", Scratch),
             ("Worker__Slots", "1"),
             ("Worker__Preset", "superfast"),
+            ("Encoding__Optimize", "off"), // however long the run takes
+            ("Encoding__Preset", "veryfast"),
             ("Worker__LivePreset", "superfast"),
             ("Worker__LivePixelsPerSecond", "20000000"), // set, because measuring it would start an extra process
             ("Cors__WriteOrigins__0", "https://example.com"),

@@ -2,6 +2,7 @@
 # The times of caches and the number of a task's attempts keep their defaults.
 settings:
   Leases__Seconds: 8
+  Encoding__Optimize: "off" # the checks expect one version of each video
   Worker__SnoozeSeconds: 2
   Worker__RetryDelaysSeconds__0: 2
   Worker__RetryDelaysSeconds__1: 4

@@ -242,6 +242,8 @@ public sealed class LargeTablesTests(Servers servers)
         await store.Get<StalledWorkRecovery>().ForgetTurnsAsync(Ct);
         await store.Get<TaskQueue>().ClaimAsync("worker-0", ClaimRoom.Any, Ct);
         await store.Get<TaskQueue>().DepthAsync(Ct);
+        await store.Get<TaskQueue>().HasWorkAsync(Ct);
+        await store.Get<TaskQueue>().ClaimIdleAsync("worker-0", ClaimRoom.Any, Ct);
         await store.Get<EdgeCopies>().ReconcileAsync(100, 10, Ct);
         await store.Get<EdgeCopies>().ListUnwantedAsync(10, Ct);
         await store.Get<ChunkUploads>().CountActiveAsync(Ct);

@@ -1,3 +1,5 @@
+import { kindOf } from './codecs.ts';
+
 /** Fills the list of figures about playback while it is open. Returns a function that opens and closes it. */
 export function statistics(player, video) {
   const list = player.querySelector('.statistics');
@@ -20,7 +22,7 @@ export function statistics(player, video) {
   const draw = () => {
     const level = api?.levels[api.currentLevel];
     const { droppedVideoFrames = 0, totalVideoFrames = 0 } = video.getVideoPlaybackQuality?.() ?? {};
-    write('quality', level ? `${level.width} × ${level.height}, ${number(level.bitrate / 1000)} kbit/s` : `${video.videoWidth} × ${video.videoHeight}`);
+    write('quality', level ? `${level.width} × ${level.height}${level.videoCodec ? ` ${kindOf(level)}` : ''}, ${number(level.bitrate / 1000)} kbit/s` : `${video.videoWidth} × ${video.videoHeight}`);
     write('connection', api && `${number(api.bandwidthEstimate / 1e6, 1)} Mbit/s`);
     write('buffer', `${number(ahead(video), 1)} s`);
     write('dropped', `${number(droppedVideoFrames)} / ${number(totalVideoFrames)}`);

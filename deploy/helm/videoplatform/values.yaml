@@ -15,6 +15,7 @@ adminEmail: admin@localhost
 registration: invite
 
 # Settings of docs/settings.md for all services, as in Uploads__MaxBytes: 1073741824. $(KEY) stands for that key of the Secret.
+# Idle workers optimise watched videos, unless Encoding__Optimize is "off" (with the quotes).
 settings: {}
 
 # Keys of the Secret. The platform's own passwords are generated unless they are here.

@@ -36,9 +36,13 @@ public sealed class ViewingStore(LifecycleDatabase database)
         );
 
     /// <summary>Reads the days from <paramref name="from"/> to <paramref name="to"/>, inclusive.</summary>
+    /// <remarks>An optimised version counts as the first one of its content, so a key can occur twice.</remarks>
     public Task<List<(ViewingKey Key, ViewingCounts Counts)>> ReadAsync(Guid videoId, DateOnly from, DateOnly to, CancellationToken ct) =>
         database.Source.ListAsync(
-            "select day, version, counts from viewing_days where video_id = $1 and day between $2 and $3",
+            """
+            select day, coalesce(o.first_version, version), counts from viewing_days left join optimizations o using (video_id, version)
+            where video_id = $1 and day between $2 and $3
+            """,
             [videoId, from, to],
             row =>
                 (
@@ -53,8 +57,9 @@ public sealed class ViewingStore(LifecycleDatabase database)
     public Task<(int Version, double? Seconds)> VersionAsync(Guid videoId, int? version, CancellationToken ct) =>
         database.Source.FirstAsync(
             """
-            select coalesce($2, greatest(v.version, 1)), (p.catalogue ->> 'durationSeconds')::float8
-            from videos v left join video_versions p on p.video_id = v.id and p.version = coalesce($2, v.version) where v.id = $1
+            select coalesce(o.first_version, $2, greatest(v.version, 1)), (p.catalogue ->> 'durationSeconds')::float8
+            from videos v left join video_versions p on p.video_id = v.id and p.version = coalesce($2, v.version)
+            left join optimizations o on o.video_id = v.id and o.version = coalesce($2, v.version) where v.id = $1
             """,
             [videoId, version],
             row => (row.GetInt32(0), row.GetNullable<double?>(1)),

@@ -31,6 +31,7 @@ grant update (idempotency_key) on upload_sessions to processing_worker;
 grant select, insert, update, delete on video_order, video_words to processing_worker;
 grant select, insert on restorable_videos to processing_worker;
 grant select, delete on missing_copies to processing_worker;
+grant select, insert, update on optimizations to processing_worker;
 grant select, insert, update, delete on all_sweeps, video_sources, poster_uploads to processing_worker;
 
 -- What a change of a video, job or stream tells the owner's webhooks; their addresses' secrets stay unread.

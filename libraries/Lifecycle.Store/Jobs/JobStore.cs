@@ -45,7 +45,8 @@ public sealed record JobDetails(
     DateTimeOffset CreatedAt,
     DateTimeOffset? StartedAt,
     DateTimeOffset? FinishedAt,
-    IReadOnlyList<Guid> DependsOn
+    IReadOnlyList<Guid> DependsOn,
+    bool Optimizes = false
 );
 
 /// <summary>A task of a job, as shown to its owner.</summary>
@@ -95,7 +96,7 @@ public sealed class JobStore(LifecycleDatabase database)
             (select t.worker_id from tasks t where t.job_id = j.id and t.state = 'leased' order by t.started_at desc limit 1),
             coalesce((select max(t.attempt) from tasks t where t.job_id = j.id), 0),
             j.config::text, j.output::text, j.failure_category, j.failure_reason, j.created_at, j.started_at, j.finished_at,
-            array(select d.depends_on from job_dependencies d where d.job_id = j.id)
+            array(select d.depends_on from job_dependencies d where d.job_id = j.id), not ({IdleWork.IsOtherJob})
         from jobs j join videos v on v.id = j.video_id
         """;
 
@@ -356,6 +357,7 @@ public sealed class JobStore(LifecycleDatabase database)
             row.GetFieldValue<DateTimeOffset>(13),
             row.GetNullable<DateTimeOffset?>(14),
             row.GetNullable<DateTimeOffset?>(15),
-            row.GetFieldValue<Guid[]>(16)
+            row.GetFieldValue<Guid[]>(16),
+            row.GetBoolean(17)
         );
 }

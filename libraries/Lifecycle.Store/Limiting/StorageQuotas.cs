@@ -50,7 +50,8 @@ internal static class StorageQuotas
             select (coalesce(sum(source + renditions + outputs - deleted), 0) + (
                 select coalesce(sum(greatest(0, s.total_size - u.source)), 0)
                 from videos v join upload_sessions s on s.video_id = v.id join video_usage u on u.video_id = v.id
-                where v.owner_id = $1 and v.state = 'UPLOADING' and s.kind <> 'final'))::bigint
+                where v.owner_id = $1 and v.state = 'UPLOADING' and s.kind <> 'final') - (
+                select coalesce(sum(exempt), 0) from video_usage where owner_id = $1 and exempt > 0 and not is_deleted))::bigint
             from account_usage where owner_id = $1
             """,
             [ownerId],

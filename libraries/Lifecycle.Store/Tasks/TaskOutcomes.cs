@@ -269,7 +269,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
 
                 await WriteEndAsync(run, TaskTrigger.Completed, TimeSpan.Zero, null, null, ct);
                 await publish(run.Transaction);
-                if (run is { Job.Kind: JobKind.Ingest, Video.Version: > 0 })
+                if (run is { Job.Kind: JobKind.Ingest, Video.Version: > 0, Task.Version: > 0 })
                 {
                     await VersionSwitch.CompleteAsync(run.Transaction, run.Video, run.Job.Id, ct);
                 }

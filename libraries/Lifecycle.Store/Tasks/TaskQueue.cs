@@ -57,6 +57,8 @@ public sealed record ClaimedTask(
 
     public bool IsReplacement => Edit == EditKind.Replace;
 
+    public bool IsIdleWork => Edit == EditKind.Optimize;
+
     /// <summary>The tracks for which viewers have moved it ahead. Empty if it runs in its own place.</summary>
     public IReadOnlyList<string> WantedTracks { get; init; } = [];
 
@@ -129,7 +131,7 @@ public sealed record ClaimResult(ClaimedTask? Task, DateTimeOffset? NextDue, boo
 /// Claims tasks and renews their leases. Owners take turns (<see cref="FairQueueing"/>). The tasks of one owner are ordered by priority
 /// (highest first), job sequence and task ordinal, after those that viewers want. Claims lock video, job and task in this order.
 /// </summary>
-public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions> leases)
+public sealed partial class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions> leases)
 {
     /// <summary>The lease's duration without a heartbeat.</summary>
     public TimeSpan Lease => leases.Value.Lease;
@@ -155,7 +157,7 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
         from tasks t join jobs j on j.id = t.job_id
         where t.owner = o.owner and t.state = 'runnable' and {Due} <= now() and j.state in ('queued', 'processing')
         and t.encoders <@ $4
-        and ((select count(distinct job_id) from tasks where state = 'leased') < $1
+        and ((select count(distinct job_id) from tasks where state = 'leased' and owner <> {IdleWork.Owner}) < $1
             or exists (select from tasks l where l.job_id = t.job_id and l.state = 'leased'))
         """;
 
@@ -219,11 +221,12 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
     public Task<bool> IsAnyAwaitedAsync(CancellationToken ct) =>
         database.Source.ScalarAsync<bool>($"select exists (select from tasks t where t.state = 'runnable' and {IsAwaited})", [], ct);
 
-    /// <summary>Counts the tasks that can be claimed now or later.</summary>
+    /// <summary>Counts the tasks that can be claimed now or later, except those of optimisations.</summary>
     public Task<long> DepthAsync(CancellationToken ct) =>
         database.Source.ScalarAsync<long>(
-            """
+            $"""
             select count(*) from tasks t join jobs j on j.id = t.job_id where t.state = 'runnable' and j.state in ('queued', 'processing')
+            and {IdleWork.IsOtherJob}
             """,
             [],
             ct
@@ -303,7 +306,10 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
 
         await transaction.Connection.ExecuteAsync("select pg_advisory_xact_lock($1)", [ConcurrencyLock], ct);
         return await transaction.Connection.ScalarAsync<bool>(
-            "select count(distinct job_id) < $1 or coalesce(bool_or(job_id = $2), false) from tasks where state = 'leased'",
+            $"""
+            select count(distinct job_id) < $1 or coalesce(bool_or(job_id = $2), false)
+            from tasks where state = 'leased' and owner <> {IdleWork.Owner}
+            """,
             [mostJobs, job.Id],
             ct
         );

@@ -54,7 +54,13 @@ public sealed class UsageMeter(LifecycleDatabase database, ObjectStore objects)
             return false;
         }
 
-        var (source, renditions, outputs) = (0L, 0L, 0L);
+        var optimizations = await database.Source.ListAsync(
+            "select version, first_bytes from optimizations where video_id = $1 order by version desc",
+            [videoId],
+            row => (Prefix: ObjectKeys.Version(videoId, row.GetInt32(0)), FirstBytes: row.GetInt64(1)),
+            ct
+        );
+        var (source, renditions, outputs, optimized) = (0L, 0L, 0L, 0L);
         await foreach (var (key, bytes) in objects.ListAsync(ObjectKeys.Video(videoId), ct))
         {
             if (ObjectKeys.IsUploaded(videoId, key))
@@ -68,20 +74,24 @@ public sealed class UsageMeter(LifecycleDatabase database, ObjectStore objects)
             else
             {
                 renditions += bytes;
+                optimized += optimizations.Exists(each => key.StartsWith(each.Prefix, StringComparison.Ordinal)) ? bytes : 0;
             }
         }
+
+        // An optimised version counts as no more than the one that it replaces.
+        var exempt = Math.Clamp(renditions - optimizations.FirstOrDefault().FirstBytes, 0, optimized);
 
         // A change during the listing has replaced the claim, and the result is dropped. A source that is being completed is not listed.
         await database.Source.ExecuteAsync(
             """
-            update video_usage u set renditions = $4, outputs = $5,
+            update video_usage u set renditions = $4, outputs = $5, exempt = $8,
                 source = greatest($3, case when v.state <> 'DELETED' then v.source_bytes end),
                 due = now() + case
                     when v.state = 'UPLOADING' or exists (select from jobs where video_id = $1 and state = 'processing') then $6
                     when v.state <> 'DELETED' or $3 + $4 + $5 > 0 then $7 end
             from videos v where u.video_id = $1 and u.due = $2 and v.id = $1
             """,
-            [videoId, claim, source, renditions, outputs, _changingEvery, _settledEvery],
+            [videoId, claim, source, renditions, outputs, _changingEvery, _settledEvery, exempt],
             ct
         );
         return true;

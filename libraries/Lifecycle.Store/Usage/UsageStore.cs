@@ -1,10 +1,16 @@
+using System.Text.Json.Serialization;
 using Lifecycle.Store.Limiting;
 
 namespace Lifecycle.Store.Usage;
 
 /// <param name="Live">Segments and recorded input of broadcasts, until their cleanup.</param>
 /// <param name="Deleted">The part of the total that belongs to deleted videos.</param>
-public sealed record UsedBytes(long Source, long Renditions, long Outputs, long Live, long Total, long Deleted);
+public sealed record UsedBytes(long Source, long Renditions, long Outputs, long Live, long Total, long Deleted)
+{
+    /// <summary>The part of the total that optimised versions have added. It counts in no quota. Absent if 0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Exempt { get; init; }
+}
 
 /// <param name="Quota">Bytes; 0: no quota.</param>
 public sealed record AccountUsage(Guid Id, string Email, UsedBytes Bytes, long Quota, bool HasOwnQuota);
@@ -14,19 +20,24 @@ public sealed class UsageStore(LifecycleDatabase database)
 {
     /// <summary>SQL: rows that add up to the usage of account $1, or of all accounts. Live objects change too often for listings.</summary>
     private const string Parts = """
-        (select owner_id, source, renditions, outputs, 0 as live, deleted from account_usage where $1::uuid is null or owner_id = $1
+        (select owner_id, source, renditions, outputs, 0 as live, deleted, 0 as exempt
+        from account_usage where $1::uuid is null or owner_id = $1
+        union all
+        select owner_id, 0, 0, 0, 0, 0, exempt from video_usage
+        where exempt > 0 and not is_deleted and ($1::uuid is null or owner_id = $1)
         union all
         select s.owner_id, 0, 0, 0,
             (select coalesce(sum(bytes), 0) from live_segments where stream_id = s.id)
                 + (select coalesce(sum(bytes), 0) from live_recordings where stream_id = s.id)
-                + (select coalesce(sum(init_bytes), 0) from live_tracks where stream_id = s.id), 0
+                + (select coalesce(sum(init_bytes), 0) from live_tracks where stream_id = s.id), 0, 0
         from live_sessions l join streams s on s.id = l.stream_id
         where (l.state <> 'closed' or l.state = 'closed' and l.sweeps < 2) and ($1::uuid is null or s.owner_id = $1)) parts
         """;
 
     private const string Sums = """
         sum(source)::bigint as source, sum(renditions)::bigint as renditions, sum(outputs)::bigint as outputs, sum(live)::bigint as live,
-        coalesce(sum(source + renditions + outputs + live), 0)::bigint as total, sum(deleted)::bigint as deleted
+        coalesce(sum(source + renditions + outputs + live), 0)::bigint as total, sum(deleted)::bigint as deleted,
+        sum(exempt)::bigint as exempt
         """;
 
     private const string DefaultQuota = $"(select bytes from storage_quotas where owner_id = {StorageQuotas.NoOwner})";
@@ -36,7 +47,7 @@ public sealed class UsageStore(LifecycleDatabase database)
         database.Source.FirstAsync(
             $"select {Sums}, {DefaultQuota} from {Parts}",
             [ownerId],
-            row => (Map(row), row.GetNullable<long>(6)),
+            row => (Map(row), row.GetNullable<long>(7)),
             ct
         );
 
@@ -54,7 +65,7 @@ public sealed class UsageStore(LifecycleDatabase database)
             order by a.total desc, a.id desc limit $3
             """,
             [ownerId, after, most],
-            row => new AccountUsage(row.GetGuid(6), row.GetString(7), Map(row), row.GetInt64(8), row.GetBoolean(9)),
+            row => new AccountUsage(row.GetGuid(7), row.GetString(8), Map(row), row.GetInt64(9), row.GetBoolean(10)),
             ct
         );
 
@@ -97,5 +108,8 @@ public sealed class UsageStore(LifecycleDatabase database)
             row.GetNullable<long>(3),
             row.GetInt64(4),
             row.GetNullable<long>(5)
-        );
+        )
+        {
+            Exempt = row.GetNullable<long>(6),
+        };
 }

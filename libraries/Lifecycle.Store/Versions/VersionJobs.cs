@@ -35,7 +35,8 @@ internal static class VersionJobs
         );
 
     /// <summary>Starts a version in place of the pending one.</summary>
-    public static async Task StartAsync(
+    /// <returns>Its job.</returns>
+    public static async Task<Guid> StartAsync(
         LifecycleTransaction transaction,
         LockedVideo video,
         EditKind kind,
@@ -57,6 +58,7 @@ internal static class VersionJobs
             [jobId, kind.ToString(), content.SourceKey, content.Range.Start, content.Range.End],
             ct
         );
+        return jobId;
     }
 
     /// <summary>Cancels the pending version. A failed one loses its dead letter, because a replay would undo later edits.</summary>

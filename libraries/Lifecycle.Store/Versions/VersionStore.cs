@@ -88,13 +88,16 @@ public sealed class VersionStore(LifecycleDatabase database)
     /// <exception cref="StorageQuotaException">The account has no room.</exception>
     public Task<EditOutcome> RestoreAsync(Guid videoId, int version, CancellationToken ct) => EditAsync(videoId, version, null, ct);
 
-    /// <summary>Encodes what is served again, unless a version is being made anyway.</summary>
+    /// <summary>Encodes what is served again, unless a version is being made anyway. An optimised one would reuse it.</summary>
     public async Task<EditOutcome> EncodeAgainAsync(Guid videoId, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         var video = await transaction.LockVideoAsync(videoId, ct);
         var outcome = await CheckAsync(transaction, video, changesContent: false, ct);
-        if (outcome == EditOutcome.Accepted && await VersionJobs.PendingAsync(transaction, videoId, ct) is not { IsOpen: true })
+        if (
+            outcome == EditOutcome.Accepted
+            && await VersionJobs.PendingAsync(transaction, videoId, ct) is not { IsOpen: true, Kind: not EditKind.Optimize }
+        )
         {
             var served = await FindAsync(transaction, video!, video!.Version, ct);
             await VersionJobs.StartAsync(transaction, video, EditKind.Encode, served!.Content, ct);
@@ -204,7 +207,7 @@ public sealed class VersionStore(LifecycleDatabase database)
         return EditOutcome.Accepted;
     }
 
-    private static async Task<EditOutcome> CheckAsync(
+    internal static async Task<EditOutcome> CheckAsync(
         LifecycleTransaction transaction,
         LockedVideo? video,
         bool changesContent,

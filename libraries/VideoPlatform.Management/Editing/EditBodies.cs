@@ -63,4 +63,6 @@ public sealed record VersionsBody(IReadOnlyList<VersionBody> Versions);
 [JsonSerializable(typeof(TrimRequest))]
 [JsonSerializable(typeof(PosterRequest))]
 [JsonSerializable(typeof(VersionsBody))]
+[JsonSerializable(typeof(OptimizationRequest))]
+[JsonSerializable(typeof(OptimizationBody))]
 internal sealed partial class EditJson : JsonSerializerContext;

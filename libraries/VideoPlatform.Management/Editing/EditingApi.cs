@@ -1,4 +1,5 @@
 using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Optimizing;
 using Lifecycle.Store.Versions;
 using VideoPlatform.Media.Posters;
 
@@ -32,6 +33,9 @@ public static class EditingApi
             .AddSingleton<PosterEncoder>()
             .AddSingleton<PosterMaker>()
             .AddSingleton<VersionRoutes>()
+            .AddSingleton<OptimizationStore>()
+            .AddSingleton<OptimizationJobs>()
+            .AddSingleton<OptimizationRoutes>()
             .AddSingleton<Expiry>()
             .AddPeriodicService<Expiry>("end of replaced versions", TimeSpan.FromSeconds(30), (expiry, ct) => expiry.PassAsync(ct));
 
@@ -43,6 +47,7 @@ public static class EditingApi
             .RequireAuthorization();
         VersionRoutes.Map(video);
         PosterRoutes.Map(video);
+        OptimizationRoutes.Map(video);
     }
 
     private sealed class Expiry(VersionStore versions, IOptions<VideoOptions> options)

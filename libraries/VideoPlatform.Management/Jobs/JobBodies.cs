@@ -76,7 +76,8 @@ public sealed record TaskBody(
 }
 
 /// <summary>A job as the Transcoding API shows it.</summary>
-/// <param name="Kind">ingest (after the upload), transcode (on request), distribute (to the chunk store) or edge (copy on nodes).</param>
+/// <param name="Kind">ingest (after the upload), transcode (on request), distribute (to the chunk store), edge (copy on nodes)
+/// or optimize (in idle time).</param>
 /// <param name="Status">pending, queued, processing, paused, completed, failed or cancelled.</param>
 /// <param name="Progress">Percent.</param>
 /// <param name="WorkerId">A worker that runs one of the job's tasks now.</param>
@@ -106,7 +107,7 @@ public sealed record JobBody(
         new(
             job.Id,
             job.VideoId,
-            JobLifecycle.NameOf(job.Kind),
+            job.Optimizes ? "optimize" : JobLifecycle.NameOf(job.Kind),
             JobLifecycle.Table.NameOf(job.State),
             job.Priority,
             Math.Round(job.Progress * 100, 1),

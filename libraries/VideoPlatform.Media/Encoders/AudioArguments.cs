@@ -99,12 +99,14 @@ internal static class AudioArguments
         int IndexOf(int stream) => inputs.FindIndex(each => each.StreamIndex == stream);
     }
 
+    private static string Gain(AudioTrackPlan track) => track.GainDb == 0 ? "" : $",volume={track.GainDb}dB";
+
     private static int ChannelsOf(AudioTrackPlan track) => track.Parts is null ? track.Channels : 1;
 
     private static IEnumerable<string> Track(MediaPlan plan, AudioTrackPlan track, AudioPart part) =>
         [
             "-filter_complex",
-            $"{Filters(plan, track, part)}[{track.Name}]",
+            $"{Filters(plan, track, part)}{Gain(track)}[{track.Name}]",
             "-map",
             $"[{track.Name}]",
             .. EncoderProfile.Audio(plan.Settings.AudioCodec, track.Kbps),

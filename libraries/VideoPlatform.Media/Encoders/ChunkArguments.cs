@@ -41,22 +41,11 @@ internal static class ChunkArguments
     {
         var video = plan.Video!;
         var profile = EncoderProfile.ForFile(plan.Settings) with { IsHalf = isHalf };
-        var threads = $"{plan.Settings.Threads}";
         return
         [
             .. FfmpegArguments.Quiet,
             .. plan.For(chunk).CopiesTop ? ["-xerror"] : Array.Empty<string>(), // or the decoder conceals some damage silently
-            "-filter_complex_threads",
-            threads,
-            "-threads",
-            threads,
-            .. FfmpegArguments.Input(plan.Demuxer),
-            .. GeometryFilters.InputOptions(video.Picture, video.StreamIndex),
-            "-copyts",
-            "-noaccurate_seek",
-            .. seekSeconds is { } seek ? ["-ss", $"{seek:0.000}"] : Array.Empty<string>(),
-            "-i",
-            FfmpegArguments.FileUrl(sourcePath),
+            .. Input(plan, sourcePath, seekSeconds),
             "-filter_complex",
             FilterGraph.Build(plan, chunk, coversHoles),
             .. video.Renditions.SelectMany((rendition, index) => chunk.Has(rendition) ? Rendition(rendition, index) : []),
@@ -84,6 +73,25 @@ internal static class ChunkArguments
                 .. Muxer,
                 OutputName(rendition),
             ];
+    }
+
+    public static string[] Input(MediaPlan plan, string sourcePath, double? seekSeconds)
+    {
+        var (video, threads) = (plan.Video!, $"{plan.Settings.Threads}");
+        return
+        [
+            "-filter_complex_threads",
+            threads,
+            "-threads",
+            threads,
+            .. FfmpegArguments.Input(plan.Demuxer),
+            .. GeometryFilters.InputOptions(video.Picture, video.StreamIndex),
+            "-copyts",
+            "-noaccurate_seek",
+            .. seekSeconds is { } seek ? ["-ss", $"{seek:0.000}"] : Array.Empty<string>(),
+            "-i",
+            FfmpegArguments.FileUrl(sourcePath),
+        ];
     }
 
     /// <summary>Forces a key frame at each segment. The encoder makes no others, so each segment is one fragment.</summary>

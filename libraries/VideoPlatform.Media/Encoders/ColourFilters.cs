@@ -25,8 +25,11 @@ internal static class ColourFilters
     /// <summary>The source's light levels are deleted afterwards, or newer versions would pass them on.</summary>
     private static string ToneMap(double? peakNits) =>
         $"format=gbrpf32le,lut1d={CurveName},setparams=color_trc=linear,colorchannelmixer={From2020},"
-        + $"tonemap=hable:desat=0:peak={peakNits / 100 ?? 0},"
+        + $"tonemap=hable:desat=0:peak={peakNits / 100 ?? 0},{WithoutDolbyVision},"
         + "sidedata=delete:MASTERING_DISPLAY_METADATA,sidedata=delete:CONTENT_LIGHT_LEVEL,scale,format=gbrp16le";
+
+    /// <summary>From 7.1, ffmpeg would write its metadata into AV1. Older versions know its type only by the number.</summary>
+    private const string WithoutDolbyVision = "sidedata=delete:24";
 
     private const string To709 = "out_color_matrix=bt709:out_range=tv";
 
@@ -42,6 +45,7 @@ internal static class ColourFilters
             ColourConversion.WideGamut => ThroughLinear("bt2020", Gamut(From2020)),
             ColourConversion.DisplayP3 => ThroughLinear("bt709", Gamut(FromP3)),
             ColourConversion.Pq or ColourConversion.Hlg => ThroughLinear("bt2020", ToneMap(picture.PeakNits)),
+            ColourConversion.KeptHdr => $"{From("bt2020")}:out_color_matrix=bt2020:out_range=tv,{WithoutDolbyVision}",
             ColourConversion.OtherMatrix => $"{From("bt709")}:{To709}",
             _ => scale,
         };
@@ -53,7 +57,8 @@ internal static class ColourFilters
 
     /// <summary>Tags the frames. From 7.1, ffmpeg converts untagged frames to the encoder's matrix, and ignores its other tags.</summary>
     public static string Declare(OutputColours colours) =>
-        $"format=yuv420p,setparams=range=tv:colorspace={colours.Matrix}:color_primaries={colours.Primaries}:color_trc={colours.Transfer}";
+        $"format={(colours.IsHdr ? "yuv420p10le" : "yuv420p")},"
+        + $"setparams=range=tv:colorspace={colours.Matrix}:color_primaries={colours.Primaries}:color_trc={colours.Transfer}";
 
     /// <summary>Writes the table that <see cref="Convert"/> reads for HDR: light by signal, where 1 is 100 cd/m².</summary>
     public static async Task PrepareAsync(PictureFormat picture, string workDir, CancellationToken ct)

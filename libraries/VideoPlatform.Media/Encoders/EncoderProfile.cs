@@ -79,7 +79,8 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
             "libvpx-vp9" => $"-deadline good -cpu-used {Math.Max(1, 8 - effort)} -row-mt 0 -auto-alt-ref 1 -lag-in-frames 16 {rate} "
                 + (bitrate is null ? $"-b:v {rendition.MaxKbps}k" : $"-minrate {bitrate} -maxrate {bitrate} -bufsize {bitrate}"),
             "libsvtav1" => $"-preset {Math.Max(4, 12 - effort)} {rate} -svtav1-params {(bitrate is null ? "" : "rc=1:")}scd=0:lp={Threads}"
-                + $":fps-num={(int)Math.Round(Math.Clamp(frameRate, 1, MaxAv1Rate) * 1000)}:fps-denom=1000",
+                + $":fps-num={(int)Math.Round(Math.Clamp(frameRate, 1, MaxAv1Rate) * 1000)}:fps-denom=1000"
+                + (rendition.Encoding.Tuning is { } more ? $":{more}" : ""),
             _ => throw new ArgumentException($"The video encoder {codec} is not supported.", nameof(rendition)),
         };
     }

@@ -27,9 +27,11 @@ internal static class FilterGraph
         graph.AppendJoin(',', GeometryFilters.Upright(video.Picture).Prepend(Source(plan, chunk, coversHoles))).Append(Split(starts));
         foreach (var (i, rendition) in ladder.Index().Where(each => outputs[each.Index].Count > 0))
         {
-            var filters = i == 0 || i == quickest
-                ? Convert(video.Picture, rendition) + (coversHoles ? CoverHoles(video, chunk, rendition, i) : ShowAgain(plan, chunk, rendition, i))
-                : Scale(rendition.Width, rendition.Height);
+            var filters =
+                i == 0 || i == quickest
+                    ? Convert(video.Picture, rendition)
+                        + (coversHoles ? CoverHoles(video, chunk, rendition, i) : ShowAgain(plan, chunk, rendition, i))
+                    : Scale(rendition.Width, rendition.Height);
             graph.Append($";[n{i}]{filters},setsar=1{Split(outputs[i])}");
         }
 
@@ -69,7 +71,8 @@ internal static class FilterGraph
         return (starts, outputs);
     }
 
-    private static string Split(List<string> labels) => $"{(labels.Count > 1 ? $",split={labels.Count}" : "")}[{string.Join("][", labels)}]";
+    private static string Split(List<string> labels) =>
+        $"{(labels.Count > 1 ? $",split={labels.Count}" : "")}[{string.Join("][", labels)}]";
 
     /// <summary>
     /// Repeats the previous frame where a segment has none at its start: overlays the frames on others that also have these times.
@@ -94,7 +97,7 @@ internal static class FilterGraph
         var black = Black(plan.Video, rendition, $"{VideoPlan.Timescale}/{length}", again[0], again[^1] + length);
         return $",setsar=1,split[own{i}][shown{i}];{black},select='{string.Join('+', runs)}'[again{i}];"
             + $"[own{i}][again{i}]interleave,settb=1/{VideoPlan.Timescale}[times{i}];"
-            + $"[times{i}][shown{i}]overlay=eof_action=repeat:format=yuv420";
+            + $"[times{i}][shown{i}]{Overlay(plan.Video)}";
     }
 
     /// <summary>Overlays the frames on black ones at the video's frame rate, so that there is a picture at every moment.</summary>
@@ -103,7 +106,7 @@ internal static class FilterGraph
         var end = video.EndOf(chunk.FirstSegment + chunk.SegmentCount - 1);
         var black = Black(video, rendition, $"{video.FrameRate}", video.Segments[chunk.FirstSegment].Start, end);
         return $",setsar=1[shown{i}];{black}[black{i}];"
-            + $"[black{i}][shown{i}]overlay=eof_action=repeat:format=yuv420,"
+            + $"[black{i}][shown{i}]{Overlay(video)},"
             + $"trim=end={OutputClock.SecondsOfTicks(end + OutputClock.ShiftTicks)}";
     }
 
@@ -112,6 +115,9 @@ internal static class FilterGraph
         + $"{ColourFilters.Declare(video.Picture.Colours)},settb=1/{VideoPlan.Timescale},setpts=PTS+{start + OutputClock.ShiftTicks}";
 
     public static string Scale(int width, int height) => $"scale={width}:{height}:flags=bicubic";
+
+    private static string Overlay(VideoPlan video) =>
+        $"overlay=eof_action=repeat:format=yuv420{(video.Picture.Colours.IsHdr ? "p10" : "")}";
 
     private static string IsFrame(long tick) => $"eq(pts,{tick + OutputClock.ShiftTicks})";
 

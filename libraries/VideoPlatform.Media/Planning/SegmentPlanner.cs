@@ -6,10 +6,15 @@ internal static class SegmentPlanner
     /// <summary>A remainder shorter than this share of a segment joins the previous segment.</summary>
     private const double MinLastPart = 1.0 / 6;
 
-    public static IReadOnlyList<SegmentPlan> Plan(FrameTimes frames, long originTicks, double segmentSeconds)
+    public static IReadOnlyList<SegmentPlan> Plan(
+        FrameTimes frames,
+        long originTicks,
+        double segmentSeconds,
+        IReadOnlyList<long>? given = null
+    )
     {
         var starts = new List<int> { 0 };
-        foreach (var nominal in Nominals(frames, segmentSeconds))
+        foreach (var nominal in given?.Select(start => start + originTicks) ?? Nominals(frames, segmentSeconds))
         {
             var next = Nearest(frames.Ticks, nominal);
             if (next > starts[^1])

@@ -96,7 +96,9 @@ public sealed class Studio(Servers servers) : IAsyncLifetime
         Assert.Equal(video, await SendFormAsync(client.Http, file ?? SessionClient.Random(200), "second.mp4"));
     }
 
-    public async Task<ClaimedTask> ClaimAsync() => (await Store.Get<TaskQueue>().ClaimAsync("worker-0", new(1, 1, int.MaxValue), Ct)).Task!;
+    public async Task<ClaimedTask> ClaimAsync() =>
+        (await Store.Get<TaskQueue>().ClaimAsync("worker-0", new(1, 1, int.MaxValue), Ct)).Task
+        ?? (await Store.Get<TaskQueue>().ClaimIdleAsync("worker-0", new(1, 1, 1), Ct))!;
 
     /// <summary>Runs the next job to its end.</summary>
     /// <param name="beforeCommit">Runs when all objects are written.</param>

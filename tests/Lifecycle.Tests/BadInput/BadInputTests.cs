@@ -64,6 +64,8 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
             { "PUT", "/api/v1/videos/{videoId}/poster" },
             { "POST", "/api/v1/videos/{videoId}/poster" },
             { "DELETE", "/api/v1/videos/{videoId}/poster" },
+            { "GET", "/api/v1/videos/{videoId}/optimization" },
+            { "POST", "/api/v1/videos/{videoId}/optimization" },
             { "PUT", "/api/v1/videos/{videoId}/trim" },
             { "DELETE", "/api/v1/videos/{videoId}/trim" },
             { "GET", "/api/v1/videos/{videoId}/versions" },

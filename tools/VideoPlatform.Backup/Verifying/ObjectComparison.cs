@@ -201,20 +201,18 @@ internal sealed class ObjectComparison(PlatformStores stores, Differences differ
         }
 
         var source = video.Objects[0];
-        return
-        [
-            new("the video is encoded again from its source", async ct =>
-                await stores.Videos.ScalarAsync<bool>(
-                    "select exists (select from jobs where video_id = $1 and kind = 'ingest' and state = any($2))",
+        return [new("the video is encoded again from its source", async ct => await stores.Videos.ScalarAsync<bool>(
+                    """
+                    select exists (select from jobs j where video_id = $1 and kind = 'ingest' and state = any($2)
+                        and to_jsonb(j) ->> 'edit' is distinct from 'optimize')
+                    """,
                     [video.VideoId, JobLifecycle.OpenNames],
                     ct
                 )
                 || (
                     await FileRestorer.IsIntactAsync(stores.Objects, new(source.Key, source.Bytes, source.Sha256), ct)
                     && await new VersionStore(_database).EncodeAgainAsync(video.VideoId, ct) == EditOutcome.Accepted
-                )
-            ),
-        ];
+                ))];
     }
 
     private async Task CompareOrphansAsync(IEnumerable<string> keys, string owner, CancellationToken ct)

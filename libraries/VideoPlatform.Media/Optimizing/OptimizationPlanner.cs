@@ -1,0 +1,84 @@
+using Lifecycle.Contracts.Media;
+using VideoPlatform.Media.Ffmpeg;
+using VideoPlatform.Media.Planning;
+
+namespace VideoPlatform.Media.Optimizing;
+
+/// <summary>
+/// The plan task of an optimised version (ADR 56). The plan has the served version's sizes and cuts, so that each new rendition can be
+/// compared with a served one, and played beside those that are kept.
+/// </summary>
+public sealed class OptimizationPlanner(FfmpegRunner ffmpeg)
+{
+    /// <summary>Below this, the served frames show something else, such as another crop by an earlier release.</summary>
+    private const double MinServedSsim = 0.7;
+
+    /// <summary>SVT-AV1 reads seconds of video before it writes a frame.</summary>
+    private const double StallSeconds = 900;
+
+    /// <exception cref="MediaFailureException">See the failure's category.</exception>
+    public async Task<MediaPlan> PlanAsync(
+        SourceFile source,
+        ServedMedia served,
+        OptimizationGoal goal,
+        SampleLog log,
+        string scratchDir,
+        CancellationToken ct
+    )
+    {
+        var catalogue = served.Catalogue;
+        var settings = goal.Settings with
+        {
+            SegmentStarts = catalogue.Video is [var top, ..] ? [.. top.Segments.Select(segment => segment.Start)] : null,
+            ChunkSegments = 1,
+            FitsLadder = true,
+            StoryboardTiles = 0,
+            PosterCandidates = 0,
+            StallTimeoutSeconds = StallSeconds,
+        };
+        var plan = await new MediaPlanner(ffmpeg).PlanAsync(source, scratchDir, settings, progress: null, ct);
+        await source.FetchAllAsync(ct);
+        var read = plan.Normalized is { } file ? new(Path.GetFullPath(file.PathIn(scratchDir))) : source;
+        SampleEncodes samples = new(ffmpeg, plan, read, scratchDir, log);
+        List<RenditionPlan> rungs = HasServedFrames(plan, catalogue) ? [.. catalogue.Video.Select(each => RungOf(plan, each))] : [];
+        var scores = await samples.ServedAsync(rungs, served, ct);
+        if (scores.Values.Any(score => score.Ssim < MinServedSsim))
+        {
+            scores.Clear();
+            rungs.Clear();
+        }
+
+        var isHdr = plan.Video is { } video && RenditionFamily.RangeOf(video.Picture) is not null;
+        var chosen = await new LadderSearch(samples, rungs, catalogue).ChooseAsync(goal, scores, isHdr, ct);
+        var (audio, loudness) = await new LoudnessPlanner(ffmpeg).PlanAsync(plan, served, goal.Lufs, scratchDir, ct);
+        return plan with
+        {
+            Cover = null,
+            Audio = audio,
+            Video = plan.Video is null ? null : plan.Video with { Renditions = chosen.ConvertAll(each => each.Rendition) },
+            Chunks = chosen.Count > 0 ? plan.Chunks : [],
+            Optimization = new(
+                goal.TargetSsim,
+                scores.ToDictionary(each => each.Key, each => each.Value.Ssim, StringComparer.Ordinal),
+                chosen.ToDictionary(each => each.Rendition.Name, each => each.Ssim, StringComparer.Ordinal),
+                loudness
+            ),
+        };
+    }
+
+    /// <summary>A change of size restarts the filters that compare frames.</summary>
+    private static bool HasServedFrames(MediaPlan plan, Catalogue served) =>
+        plan.Video is { Picture: { ChangesSize: false } picture } video
+        && served.Video is [var top, ..]
+        && top.Width <= picture.Width
+        && top.Height <= picture.Height
+        && top.Segments.Select(each => (each.Start, each.Samples)).SequenceEqual(video.Segments.Select(each => (each.Start, each.Frames)));
+
+    private static RenditionPlan RungOf(MediaPlan plan, VideoRendition served) =>
+        LadderPlanner.Plan(served.Width, served.Height, plan.Video!.FrameRate, plan.Settings)[0] with
+        {
+            Name = served.Name,
+            Width = served.Width,
+            Height = served.Height,
+        };
+}
