@@ -14,7 +14,7 @@ public static class OptimizedVersion
     {
         var (old, made) = (served.Catalogue, encoded.Catalogue);
         var video = old.Video.Select(each => Best(each, RenditionFamily.H264)!).ToList();
-        var av1 = video.ConvertAll(each => Best(each, RenditionFamily.Av1) is { } other && Beats(other, each) ? other : null);
+        var av1 = video.ConvertAll(each => Best(each, RenditionFamily.Av1) is { } other && IsSmaller(other, each) ? other : null);
         var hdr = video.Select(each => Best(each, RenditionFamily.Hdr)).OfType<VideoRendition>().ToList();
         var catalogue = old with
         {
@@ -45,7 +45,7 @@ public static class OptimizedVersion
             var name = rung.Name + family.Suffix;
             var existing = old.Tracks.OfType<VideoRendition>().FirstOrDefault(each => each.Name == name);
             return made.Video.FirstOrDefault(each =>
-                each.Name == name && HasFramesOf(each, rung) && (existing is null || Beats(each, existing))
+                each.Name == name && HasFramesOf(each, rung) && (existing is null || IsSmaller(each, existing))
             ) ?? existing;
         }
     }
@@ -59,7 +59,7 @@ public static class OptimizedVersion
 
     private static long BytesOf(Track track) => track.Segments.Sum(segment => segment.Object.Bytes);
 
-    private static bool Beats(Track track, Track rival) => BytesOf(track) <= MaxShare * BytesOf(rival);
+    private static bool IsSmaller(Track track, Track rival) => BytesOf(track) <= MaxShare * BytesOf(rival);
 
     private static bool HasFramesOf(Track track, Track other) =>
         track.Segments.Select(each => (each.Start, each.Samples)).SequenceEqual(other.Segments.Select(each => (each.Start, each.Samples)));
