@@ -9,6 +9,9 @@ public enum PresentationKind
     /// <summary>A video that is still being encoded, or whose encoding has failed. It is played from its beginning.</summary>
     Early,
 
+    /// <summary>The whole length of a video that is still being encoded. Requests for missing segments wait.</summary>
+    Seekable,
+
     /// <summary>A sliding window, played near its end.</summary>
     Live,
 }
@@ -27,6 +30,9 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
 
     public IReadOnlyList<PresentedSubtitles> Subtitles { get; init; } = [];
 
+    /// <summary>The rendition that players should start with, if it is not the usual one.</summary>
+    public string? FirstVariant { get; init; }
+
     /// <summary>Returns what a viewer's token allows, with the token in every address.</summary>
     public Presentation For(PlaybackGrant grant) =>
         this with
@@ -39,6 +45,7 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
 
     public static Presentation Of(Catalogue catalogue)
     {
+        var sdr = catalogue.Alternatives is { Count: > 0 } ? "SDR" : null;
         var longest = catalogue.Tracks.SelectMany(track => track.Segments.Select(track.SecondsOf)).Append(1).Max();
         return new(
             catalogue.Extent == Extent.Whole ? PresentationKind.Finished : PresentationKind.Early,
@@ -53,7 +60,7 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
         PresentedTrack Present(Track track) =>
             new(track.Name, track.Codecs, track.PeakBandwidth, track.AverageBandwidth, SegmentsOf(track))
             {
-                Video = track is VideoRendition video ? new(video.Width, video.Height, video.FrameRate) : null,
+                Video = track is VideoRendition video ? new(video.Width, video.Height, video.FrameRate, video.VideoRange ?? sdr) : null,
                 Audio = track is AudioRendition audio ? new(audio.Label, audio.Language, audio.Channels, audio.IsDefault) : null,
                 Timescale = track.Timescale,
                 Start = track.Segments is [var first, ..] ? first.Start : 0,
@@ -91,7 +98,8 @@ public sealed record PresentedTrack(string Name, string Codecs, long Peak, long 
 /// <param name="Seconds">The duration of the video.</param>
 public sealed record PresentedSubtitles(CaptionTrack Track, string Segment, double Seconds);
 
-public sealed record PresentedVideo(int Width, int Height, double? FrameRate);
+/// <param name="Range">SDR, PQ or HLG. <see langword="null"/> if the presentation has only SDR in one codec.</param>
+public sealed record PresentedVideo(int Width, int Height, double? FrameRate, string? Range = null);
 
 public sealed record PresentedAudio(string Label, string Language, int Channels, bool IsDefault);
 

@@ -12,6 +12,7 @@ namespace Streaming.Api.Videos;
 public sealed class VideoEndpoints(
     VideoCache videos,
     EarlyVideos early,
+    SeekableEndpoints seekable,
     PlaybackAccess access,
     ObjectAnswer objects,
     ViewCounter views,
@@ -75,6 +76,11 @@ public sealed class VideoEndpoints(
             Func<HttpContext, bool>? canBeEarly = null
         ) => group.MapRead(pattern, async context =>
             {
+                if (canBeEarly is not null && context.Request.Query["seekable"] == "1" && await seekable.TrySendAsync(context))
+                {
+                    return;
+                }
+
                 var answer =
                     !Guid.TryParseExact(context.RouteValue("videoId"), "D", out var videoId) ? VideoCache.Unknown
                     : canBeEarly?.Invoke(context) == true
@@ -125,6 +131,8 @@ public sealed class VideoEndpoints(
 
         return answer.Problem!.ExecuteAsync(context);
     }
+
+    internal static Task RefuseAsUnknownAsync(HttpContext context) => RefuseAsync(context, VideoCache.Unknown);
 
     private Task SendManifestAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant) =>
         SendManifestAsync(context, video, grant, video.Multivariant(grant));

@@ -4,7 +4,9 @@ import 'media-chrome';
 import 'media-chrome/menu';
 import { beacon } from './player/beacon.ts';
 import { chapters } from './player/chapters.ts';
+import { codecs } from './player/codecs.ts';
 import { cues } from './player/cues.ts';
+import { isEarly, seekable } from './player/early.ts';
 import { failures } from './player/failures.js';
 import { keys } from './player/keys.js';
 import { moments } from './player/moments.ts';
@@ -34,8 +36,10 @@ function prepare(player) {
   chapters(player, video);
   moments(player, video);
   next(player, video);
+  codecs(player, video);
   quality(player, video);
   cues(player, video);
+  seekable(video);
   beacon(player, video);
   if (video.autoplay) startsAlone(video, () => show('muted'));
 
@@ -54,7 +58,6 @@ function prepare(player) {
 
 /** A video that began to play while it was processed goes on with the finished version, which has every quality. */
 function finish(player, video, reload) {
-  const isEarly = source => source.includes('early=1');
   player.addEventListener('fresh', ({ detail }) => {
     const next = detail.querySelector('hls-video');
     const source = next.getAttribute('src');

@@ -11,7 +11,8 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
     /// <param name="first">The index of the first of them in each track.</param>
     public EarlySegments Early(int first, IEnumerable<TrackPart> parts)
     {
-        var catalogue = Build([.. parts], plan.DurationSeconds);
+        var withheld = plan.CopiesTop ? plan.Video!.Renditions[0].Name : null;
+        var catalogue = Build([.. parts.Where(part => part.Name != withheld)], plan.DurationSeconds);
         return new(first, catalogue with { Video = [.. catalogue.Video.Select(WithLimit)] });
 
         // What follows can need a higher bit rate than the beginning.
@@ -30,7 +31,7 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
         {
             Version = version,
             DurationSeconds = durationSeconds,
-            TargetSeconds = TargetSeconds(),
+            TargetSeconds = TargetSeconds(plan),
             Video = [.. plan.Video?.Renditions.Join(tracks, planned => planned.Name, track => track.Name, Picture) ?? []],
             Audio = [.. plan.Audio.Join(tracks, planned => planned.Name, track => track.Name, Sound)],
         };
@@ -70,7 +71,7 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
         [.. track.Segments.Select(part => new Segment(stored(part.File), part.Start, part.Duration, part.Samples, part.KeyFrameBytes))];
 
     /// <summary>Returns the length of the longest segment, rounded as players do it (RFC 8216, 4.3.3.1).</summary>
-    private int TargetSeconds()
+    internal static int TargetSeconds(MediaPlan plan)
     {
         var picture = plan.Video is { } video
             ? video.Segments.Select((segment, index) => VideoPlan.SecondsOf(video.EndOf(index) - segment.Start))

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Lifecycle.Contracts.Media;
+using VideoPlatform.Media.Optimizing;
 
 namespace VideoPlatform.Media;
 
@@ -23,6 +24,8 @@ public sealed record MediaPlan : IJsonOnDeserialized
 
     /// <summary><see langword="null"/> in plans of earlier releases.</summary>
     public SourceAccount? Account { get; init; }
+
+    public OptimizationPlan? Optimization { get; init; }
 
     /// <summary>The files that the plan task made.</summary>
     internal IEnumerable<MediaFile> Files => new[] { Normalized, Cover }.OfType<MediaFile>().Concat(Copied?.Files ?? []);
@@ -65,6 +68,21 @@ public sealed record MediaPlan : IJsonOnDeserialized
     /// <summary>Whether the video can be played before the chunks of the whole ladder have begun.</summary>
     [JsonIgnore]
     public bool HasOpening => Chunks is [{ Renditions: not null }, ..];
+
+    internal bool CopiesTop => Video?.Renditions is [{ IsCopied: true }, ..];
+
+    /// <summary>Release 09ba5978 ignores copies and tuning, so its chunks would not join those of later workers.</summary>
+    internal bool NeedsLaterWorker => CopiesTop || (Chunks.Count > 1 && Settings.Tuning is not null);
+
+    /// <summary>Returns the plan that encodes the top rendition after all, in the same segments and chunks.</summary>
+    internal MediaPlan WithoutCopy() =>
+        CopiesTop
+            ? this with
+            {
+                Video = Video! with { Renditions = [.. Video.Renditions.Select(each => each with { IsCopied = false })] },
+                Account = Account?.With(SourceAccount.TopRendition("the copy failed the checks of its frames and codec parameters")),
+            }
+            : this;
 
     /// <summary>Plans of earlier releases have codec and quality only in their settings.</summary>
     void IJsonOnDeserialized.OnDeserialized()
@@ -126,7 +144,20 @@ public sealed record SourceInfo(
 
 /// <summary>What becomes of each part of the source, and the figures that the output is compared with.</summary>
 /// <param name="Aspect">Display width by height, or <see langword="null"/> without video.</param>
-public sealed record SourceAccount(IReadOnlyList<SourceEntry> Entries, double DurationSeconds, double? Aspect);
+public sealed record SourceAccount(IReadOnlyList<SourceEntry> Entries, double DurationSeconds, double? Aspect)
+{
+    /// <param name="refusal">Why it is no copy, or <see langword="null"/> if it is one.</param>
+    internal static SourceEntry TopRendition(string? refusal) =>
+        refusal is null
+            ? new("top rendition", "kept", "The source's frames were copied.")
+            : new("top rendition", "converted", $"The frames were encoded: {refusal}.");
+
+    internal SourceAccount With(SourceEntry entry) =>
+        this with
+        {
+            Entries = [.. Entries.Select(each => each.Subject == entry.Subject ? entry : each)],
+        };
+}
 
 /// <summary>The picture and its renditions. Times are in ticks of 1/90000 s from the origin.</summary>
 public sealed record VideoPlan
@@ -247,19 +278,41 @@ public enum ColourConversion
 
     /// <summary>Standard primaries with a matrix that players do not expect.</summary>
     OtherMatrix,
+
+    /// <summary>HDR for renditions that keep it, in 10 bits.</summary>
+    KeptHdr,
 }
 
 /// <summary>Colour description of the output, in ffmpeg's names.</summary>
-public sealed record OutputColours(string Matrix, string Primaries, string Transfer);
+public sealed record OutputColours(string Matrix, string Primaries, string Transfer)
+{
+    internal bool IsHdr => Transfer is "smpte2084" or "arib-std-b67";
+}
 
 /// <param name="Name">The rendition's name in the catalogue: <c>720p</c>.</param>
 /// <param name="Level">H.264 level in x264's notation: <c>4.0</c>.</param>
-public sealed record RenditionPlan(string Name, int Width, int Height, int MaxKbps, string Level, VideoEncoding Encoding);
+public sealed record RenditionPlan(string Name, int Width, int Height, int MaxKbps, string Level, VideoEncoding Encoding)
+{
+    /// <summary>Whether chunks try to copy the source's frames. They can fail, so players get the rendition only when READY.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsCopied { get; init; }
+
+    internal int ShortSide => Math.Min(Width, Height);
+
+    /// <summary>Returns the smallest rendition that is still good to watch.</summary>
+    /// <param name="renditions">The best first.</param>
+    internal static RenditionPlan Quickest(IReadOnlyList<RenditionPlan> renditions) =>
+        renditions.LastOrDefault(each => each.ShortSide >= 360) ?? renditions[0];
+}
 
 /// <param name="Codec">ffmpeg's name of the encoder.</param>
 /// <param name="Crf">The rate factor, on that encoder's scale.</param>
 /// <param name="Bitrate">Average bit rate in bit/s. It replaces the rate factor.</param>
-public sealed record VideoEncoding(string Codec, string PixelFormat, string Preset, double Crf, long? Bitrate = null);
+public sealed record VideoEncoding(string Codec, string PixelFormat, string Preset, double Crf, long? Bitrate = null)
+{
+    /// <summary>The encoder's parameters that differ from the preset. A plan carries them, because its chunks must agree.</summary>
+    public string? Tuning { get; init; }
+}
 
 /// <param name="Start">Time of the first frame, in ticks from the origin.</param>
 /// <param name="Cut">Source time in microseconds between the previous and the first frame. It separates them in any time base.</param>
@@ -292,6 +345,8 @@ public sealed record ChunkPlan(
 
     /// <summary>Set if two processes share the first segment of the opening (ADR 34).</summary>
     public HalfPlan? SecondHalf { get; init; }
+
+    internal bool Has(RenditionPlan rendition) => Renditions?.Contains(rendition.Name) != false;
 }
 
 /// <param name="Frames">The frames from the middle of a segment on.</param>
@@ -323,6 +378,9 @@ public sealed record AudioTrackPlan(
     public int SourceChannels { get; init; }
 
     public ChannelMix Mix { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public double GainDb { get; init; }
 
     /// <summary>Set if the source has a stream for each speaker.</summary>
     public IReadOnlyList<AudioInput>? Parts { get; init; }

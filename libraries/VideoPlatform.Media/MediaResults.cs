@@ -41,6 +41,14 @@ public sealed record AudioResult
 
     [JsonIgnore]
     public IEnumerable<MediaFile> Files => Tracks.SelectMany(part => part.Files).Concat(Whole);
+
+    /// <param name="parts">The results of all audio tasks, in order.</param>
+    public static AudioResult Join(IReadOnlyList<AudioResult> parts) =>
+        parts[0] with
+        {
+            Tracks = [.. parts[0].Tracks.Select((_, track) => TrackPart.Join([.. parts.Select(part => part.Tracks[track])]))],
+            Damaged = [.. parts.SelectMany(part => part.Damaged ?? []).Distinct()],
+        };
 }
 
 /// <summary>Tracks that were copied from the source. They replace the results of chunk and audio tasks.</summary>
@@ -54,6 +62,10 @@ public sealed record CopiedTracks(ChunkResult Video, AudioResult? Audio)
 /// <param name="Init">Its bytes are equal in all chunks.</param>
 public sealed record TrackPart(string Name, string Codecs, int Timescale, MediaFile Init, IReadOnlyList<SegmentPart> Segments)
 {
+    /// <summary>Whether the segments hold the source's own frames.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsCopied { get; init; }
+
     [JsonIgnore]
     public IEnumerable<MediaFile> Files => Segments.Select(segment => segment.File).Prepend(Init);
 
@@ -64,6 +76,7 @@ public sealed record TrackPart(string Name, string Codecs, int Timescale, MediaF
         parts[0] with
         {
             Segments = [.. parts.SelectMany(part => part.Segments)],
+            IsCopied = parts.All(part => part.IsCopied),
         };
 }
 

@@ -13,6 +13,9 @@ public sealed record MediaSettings
     /// <summary>Target length of a segment. Actual segments end at a frame and differ by up to a fifth.</summary>
     public double SegmentSeconds { get; init; } = 6;
 
+    /// <summary>The cuts of another version to use instead, in ticks from the origin.</summary>
+    internal IReadOnlyList<long>? SegmentStarts { get; init; }
+
     /// <summary>Segments in a chunk. The last few chunks of a video have one each, so that workers finish together.</summary>
     public int ChunkSegments { get; init; } = 2;
 
@@ -21,6 +24,13 @@ public sealed record MediaSettings
     /// disables this.
     /// </summary>
     public int OpeningSegments { get; init; }
+
+    /// <summary>Segments in each task of long audio (ADR 54). 0 encodes all audio in one task.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int AudioPartSegments { get; init; }
+
+    /// <summary>Whether a viewer waits for this run. It changes the priority of ffmpeg, and never the output.</summary>
+    internal bool IsAwaited { get; init; }
 
     /// <summary>The part of the source that is encoded.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -56,13 +66,28 @@ public sealed record MediaSettings
 
     /// <summary>For rungs without their own. Workers of earlier releases encode every rendition this way.</summary>
     internal VideoEncoding DefaultEncoding =>
-        new(VideoCodec, "yuv420p", Preset, EncoderProfile.Codec(VideoCodec).CrfLike(Crf), VideoBitrate);
+        new(VideoCodec, "yuv420p", Preset, EncoderProfile.Codec(VideoCodec).CrfLike(Crf), VideoBitrate) { Tuning = Tuning };
+
+    /// <inheritdoc cref="VideoEncoding.Tuning"/>
+    public string? Tuning { get; init; }
 
     /// <summary>Threads of the decoder and of each encoder. x264 produces other bytes with another number.</summary>
     public int Threads { get; init; } = 1;
 
     /// <summary>Candidate rungs, best first.</summary>
     public IReadOnlyList<LadderRung> Ladder { get; init; } = LadderRung.Default;
+
+    /// <summary>Whether the top rendition has the source's size, up to the highest rung, and caps follow the frame rate.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool FitsLadder { get; init; }
+
+    /// <summary>Whether rungs that add nothing for the source are left out.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool DropsRungs { get; init; }
+
+    /// <summary>Whether H.264 that is fit for streaming becomes the top rendition without encoding.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool CopiesVideo { get; init; }
 
     /// <summary>AAC bit rate for two channels; one channel gets half.</summary>
     public int AudioKbps { get; init; } = 128;
@@ -92,6 +117,16 @@ public sealed record MediaSettings
 
     /// <summary>Time after which a process is killed even if it makes progress.</summary>
     public double TaskTimeoutSeconds { get; init; } = 3600;
+
+    /// <summary>Returns these settings for a version that is streamed. See docs/encoding.md.</summary>
+    /// <param name="namesRungs">Whether the operator has chosen the rungs.</param>
+    public MediaSettings ForStreaming(bool namesRungs = false) =>
+        (Preset == "veryfast" ? this with { Tuning = "bframes=5:rc-lookahead=20:subme=4", Crf = 23 } : this) with
+        {
+            FitsLadder = true,
+            DropsRungs = !namesRungs,
+            CopiesVideo = true,
+        };
 }
 
 /// <param name="ShortSide">The shorter side of the picture in pixels, so that portrait video gets the same rungs.</param>

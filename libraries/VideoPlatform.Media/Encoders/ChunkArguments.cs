@@ -11,6 +11,9 @@ internal static class ChunkArguments
     public const string TilesName = "tiles.mjpeg";
     public const string PosterName = "poster.jpg";
 
+    /// <summary>Lists the decoded frames of a copied rendition, in place of encoding them.</summary>
+    public const string FramesName = "frames.txt";
+
     public static string OutputName(RenditionPlan rendition) => $"{rendition.Name}.mp4";
 
     /// <summary>Returns the arguments of two processes that encode a half of the first segment each.</summary>
@@ -38,10 +41,45 @@ internal static class ChunkArguments
     {
         var video = plan.Video!;
         var profile = EncoderProfile.ForFile(plan.Settings) with { IsHalf = isHalf };
-        var threads = $"{plan.Settings.Threads}";
         return
         [
             .. FfmpegArguments.Quiet,
+            .. plan.For(chunk).CopiesTop ? ["-xerror"] : Array.Empty<string>(), // or the decoder conceals some damage silently
+            .. Input(plan, sourcePath, seekSeconds),
+            "-filter_complex",
+            FilterGraph.Build(plan, chunk, coversHoles),
+            .. video.Renditions.SelectMany((rendition, index) => chunk.Has(rendition) ? Rendition(rendition, index) : []),
+            .. chunk.TileTicks.Count > 0 ? Image(FilterGraph.TilesLabel, TilesName, 5, video.Picture) : [],
+            .. chunk.PosterTick is not null ? Image(FilterGraph.PosterLabel, PosterName, 3, video.Picture) : [],
+        ];
+
+        IEnumerable<string> Rendition(RenditionPlan rendition, int index) =>
+            [
+                "-map",
+                $"[{FilterGraph.RenditionLabel(index)}]",
+                "-fps_mode",
+                Mode(video.Picture),
+                "-enc_time_base",
+                $"1/{VideoPlan.Timescale}",
+                .. rendition.IsCopied ? ["-c:v", "wrapped_avframe", "-f", "framecrc", FramesName] : Encode(rendition),
+            ];
+
+        IEnumerable<string> Encode(RenditionPlan rendition) =>
+            [
+                .. profile.Video(rendition, video.FrameRate, video.Picture.Colours),
+                .. ForcedKeyFrames(plan, chunk, coversHoles),
+                "-video_track_timescale",
+                $"{VideoPlan.Timescale}",
+                .. Muxer,
+                OutputName(rendition),
+            ];
+    }
+
+    public static string[] Input(MediaPlan plan, string sourcePath, double? seekSeconds)
+    {
+        var (video, threads) = (plan.Video!, $"{plan.Settings.Threads}");
+        return
+        [
             "-filter_complex_threads",
             threads,
             "-threads",
@@ -53,28 +91,7 @@ internal static class ChunkArguments
             .. seekSeconds is { } seek ? ["-ss", $"{seek:0.000}"] : Array.Empty<string>(),
             "-i",
             FfmpegArguments.FileUrl(sourcePath),
-            "-filter_complex",
-            FilterGraph.Build(plan, chunk, coversHoles),
-            .. video.Renditions.SelectMany(Rendition),
-            .. chunk.TileTicks.Count > 0 ? Image(FilterGraph.TilesLabel, TilesName, 5, video.Picture) : [],
-            .. chunk.PosterTick is not null ? Image(FilterGraph.PosterLabel, PosterName, 3, video.Picture) : [],
         ];
-
-        IEnumerable<string> Rendition(RenditionPlan rendition, int index) =>
-            [
-                "-map",
-                $"[{FilterGraph.RenditionLabel(index)}]",
-                .. profile.Video(rendition, video.FrameRate, video.Picture.Colours),
-                .. ForcedKeyFrames(plan, chunk, coversHoles),
-                "-fps_mode",
-                Mode(video.Picture),
-                "-enc_time_base",
-                $"1/{VideoPlan.Timescale}",
-                "-video_track_timescale",
-                $"{VideoPlan.Timescale}",
-                .. Muxer,
-                OutputName(rendition),
-            ];
     }
 
     /// <summary>Forces a key frame at each segment. The encoder makes no others, so each segment is one fragment.</summary>
