@@ -17,7 +17,11 @@ internal static class JobSettings
     /// <summary>A rung above every source: the picture keeps its size, and the bit rate follows from it.</summary>
     private static readonly LadderRung _sourceSize = new(4320, 45_000);
 
-    public static MediaSettings Ingest(WorkerOptions options) => Common(options).ForStreaming(namesRungs: options.Heights.Count > 0) with { OpeningSegments = options.OpeningSegments };
+    public static MediaSettings Ingest(WorkerOptions options) =>
+        Common(options).ForStreaming(namesRungs: options.Heights.Count > 0) with
+        {
+            OpeningSegments = options.OpeningSegments,
+        };
 
     /// <summary>
     /// For the chunk store: a video is copied if its ten-second segments fit a chunk, and otherwise encoded in one rendition that always

@@ -29,7 +29,8 @@ public sealed partial class ChunkEncoder
             {
                 return null;
             }
-            catch (MediaFailureException failure) when (failure.Failure.Category is not (FailureCategory.Storage or FailureCategory.Resources or FailureCategory.Timeout))
+            catch (MediaFailureException failure)
+                when (failure.Failure.Category is not (FailureCategory.Storage or FailureCategory.Resources or FailureCategory.Timeout))
             {
                 // A fault of the machine is retried instead, because it must not change the output.
                 if (wasComplete)

@@ -21,7 +21,9 @@ internal static class CopyBench
             var before = EngineRun.CpuSeconds;
             var tracks = await engine.EncodeAsync(source, await engine.PlanAsync(source, settings, ct), ct);
             var seconds = EngineRun.CpuSeconds - before;
-            var sizes = tracks.Select(each => $"{each.Name}{(each.IsCopied ? " copied" : "")} {each.Files.Sum(file => file.Bytes) / 1000} kB");
+            var sizes = tracks.Select(each =>
+                $"{each.Name}{(each.IsCopied ? " copied" : "")} {each.Files.Sum(file => file.Bytes) / 1000} kB"
+            );
             Session.Print($"{seconds:0.0} s of CPU time: {string.Join(", ", sizes)}");
             return seconds;
         }

@@ -13,15 +13,15 @@ internal static class CurveChart
 
     public static string Draw(List<ClipCurves> clips) =>
         $"""
-        <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {(2 * Width) + (3 * Margin)} {(clips.Count * (Height + Margin)) + Margin}"
-          font-family="sans-serif" font-size="12">
-        <rect width="100%" height="100%" fill="white"/>
-        <text x="{Margin}" y="22">Quality in dB over kbit/s (logarithmic):
-        <tspan fill="{First}">first version (solid)</tspan>, <tspan fill="{Peer}">peer recipe (dashed)</tspan></text>
-        {string.Join('\n', clips.SelectMany(Row))}
-        </svg>
+            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {(2 * Width) + (3 * Margin)} {(clips.Count * (Height + Margin)) + Margin}"
+              font-family="sans-serif" font-size="12">
+            <rect width="100%" height="100%" fill="white"/>
+            <text x="{Margin}" y="22">Quality in dB over kbit/s (logarithmic):
+            <tspan fill="{First}">first version (solid)</tspan>, <tspan fill="{Peer}">peer recipe (dashed)</tspan></text>
+            {string.Join('\n', clips.SelectMany(Row))}
+            </svg>
 
-        """;
+            """;
 
     private static IEnumerable<string> Row(ClipCurves clip, int row) =>
         [.. Panel(clip, row, 0, "SSIM", point => point.Ssim), .. Panel(clip, row, 1, "XPSNR", point => point.Xpsnr)];

@@ -38,7 +38,10 @@ internal static class QualityClips
         }
 
         var own = Environment.GetEnvironmentVariable("QUALITY_CLIPS") is { } folder ? Directory.GetFiles(Path.GetFullPath(folder)) : [];
-        foreach (var path in own.Where(each => _extensions.Contains(Path.GetExtension(each), StringComparer.OrdinalIgnoreCase)).Order(StringComparer.Ordinal))
+        foreach (
+            var path in own.Where(each => _extensions.Contains(Path.GetExtension(each), StringComparer.OrdinalIgnoreCase))
+                .Order(StringComparer.Ordinal)
+        )
         {
             clips.Add(await CutAsync(session, Path.GetFileName(path), path, OwnSeconds, ct));
         }

@@ -18,9 +18,10 @@ internal static class QualityMeter
     {
         // Frames are paired by their numbers, and equal tags keep ffmpeg from converting colours.
         var alike = $"{ColourFilters.Declare(video.Picture.Colours)},settb=1/25,setpts=N";
-        var graphs = video.Renditions.Select((each, i) =>
-            $"[0:v]{FilterGraph.Scale(each.Width, each.Height)},{alike}[r{i}];[{i + 1}:v]{alike},split[a{i}][b{i}];"
-            + $"[r{i}][a{i}]ssim=f={i}.ssim[s{i}];[s{i}][b{i}]xpsnr=f={i}.xpsnr"
+        var graphs = video.Renditions.Select(
+            (each, i) =>
+                $"[0:v]{FilterGraph.Scale(each.Width, each.Height)},{alike}[r{i}];[{i + 1}:v]{alike},split[a{i}][b{i}];"
+                + $"[r{i}][a{i}]ssim=f={i}.ssim[s{i}];[s{i}][b{i}]xpsnr=f={i}.xpsnr"
         );
         var inputs = video.Renditions.SelectMany(each => (string[])["-threads", "1", "-i", $"{each.Name}.mp4"]);
         await Tool.RunAsync(folder, [.. Ffmpeg, "-i", source, .. inputs, "-lavfi", string.Join(';', graphs), "-f", "null", "-"], ct);

@@ -24,7 +24,8 @@ internal static class CopyArguments
         var (matrix, primaries, transfer) = plan.Video!.Picture.Colours;
         var end = OutputClock.ShiftTicks + plan.OriginTicks + plan.Video.EndOf(chunk.FirstSegment + chunk.SegmentCount - 1);
         // SEI goes first, because h264_metadata refuses any that is malformed.
-        var filters = "filter_units=remove_types=6,h264_metadata=sample_aspect_ratio=1/1:video_full_range_flag=0"
+        var filters =
+            "filter_units=remove_types=6,h264_metadata=sample_aspect_ratio=1/1:video_full_range_flag=0"
             + $":matrix_coefficients={CodeOf(matrix)}:colour_primaries={CodeOf(primaries)}:transfer_characteristics={CodeOf(transfer)}";
         string[] options = ["-to", OutputClock.SecondsOfTicks(end), "-bsf:v", filters, "-tag:v", "avc1", .. _videoMuxer];
         return [.. Input(plan, sourcePath, chunk.SeekSeconds), .. Track(plan.Video.StreamIndex, options, Picture)];

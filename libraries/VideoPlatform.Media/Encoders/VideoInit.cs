@@ -18,7 +18,11 @@ internal static class VideoInit
         {
             "moov" or "trak" or "mdia" or "minf" or "stbl" => Clean(body, isCopy),
             "stsd" => [.. body.Span[..8], .. Clean(body[8..], isCopy)],
-            "avc1" when isCopy => [.. body.Span[..TrackInit.VisualEntryHeader], .. Box.Write("avcC", Box.Find(body[TrackInit.VisualEntryHeader..], "avcC").Body.Span)],
+            "avc1" when isCopy =>
+            [
+                .. body.Span[..TrackInit.VisualEntryHeader],
+                .. Box.Write("avcC", Box.Find(body[TrackInit.VisualEntryHeader..], "avcC").Body.Span),
+            ],
             "avc1" or "hvc1" or "vp09" or "av01" => After(TrackInit.VisualEntryHeader, body),
             // The frames are upright, so the matrix before width and height is the identity.
             "tkhd" => [.. body.Span[..^44], .. Box.Fields(1 << 16, 0, 0, 0, 1 << 16, 0, 0, 0, 1 << 30), .. body.Span[^8..]],

@@ -50,8 +50,13 @@ internal static class VideoSegmenter
             : throw new InvalidDataException("The encoder made more key frames than requested.");
     }
 
-    public static Task<MediaFile> WriteInitAsync(ChunkPlan chunk, RenditionPlan rendition, byte[] content, string scratchDir, CancellationToken ct) =>
-        MediaFile.WriteAsync(scratchDir, $"video/{rendition.Name}/init-{chunk.Index:D5}.mp4", content, "video/mp4", ct);
+    public static Task<MediaFile> WriteInitAsync(
+        ChunkPlan chunk,
+        RenditionPlan rendition,
+        byte[] content,
+        string scratchDir,
+        CancellationToken ct
+    ) => MediaFile.WriteAsync(scratchDir, $"video/{rendition.Name}/init-{chunk.Index:D5}.mp4", content, "video/mp4", ct);
 
     /// <returns><see langword="null"/> if it has no picture, or cannot be decoded with the first half's initialization segment.</returns>
     private static async Task<IReadOnlyList<Sample>?> ReadHalfAsync(string path, TrackInit first, CancellationToken ct)

@@ -51,9 +51,10 @@ internal static class ChunkPlanner
         var grouped = Math.Max(0, video.Segments.Count - SingleSegments);
         var tiles = TileFrames(video.Storyboard, frames, originTicks);
         var opening = OpeningSegments(video, DecodeWeight * sourcePixels, settings);
-        var first = video.Renditions[0].IsCopied && VideoPlan.SecondsOf(video.EndOf(0)) > LongSegmentPart * settings.SegmentSeconds
-            ? video.Renditions[^1]
-            : RenditionPlan.Quickest([.. video.Renditions.Where(each => !each.IsCopied)]);
+        var first =
+            video.Renditions[0].IsCopied && VideoPlan.SecondsOf(video.EndOf(0)) > LongSegmentPart * settings.SegmentSeconds
+                ? video.Renditions[^1]
+                : RenditionPlan.Quickest([.. video.Renditions.Where(each => !each.IsCopied)]);
         AddUntil(opening, isOpening: true);
         AddUntil(video.Segments.Count, isOpening: false);
         if (opening > 0 && chunks[0] is { SegmentCount: 1, Frames: >= MinHalvedFrames } halved)
@@ -92,7 +93,10 @@ internal static class ChunkPlanner
                         SeekFor(firstFrame),
                         SeekTo(VideoPlan.SecondsOf(TimeOf(firstFrame)) - SafeSeekMarginSeconds),
                         frameCount,
-                        Math.Round(frameCount * (PixelsOf(renditions.Where(each => !each.IsCopied)) + (DecodeWeight * sourcePixels)) / 1e6, 1),
+                        Math.Round(
+                            frameCount * (PixelsOf(renditions.Where(each => !each.IsCopied)) + (DecodeWeight * sourcePixels)) / 1e6,
+                            1
+                        ),
                         isOpening ? [] : [.. tiles.Where(tile => tile >= start && tile < next)],
                         !isOpening && chunks.Count - earlier < settings.PosterCandidates
                             ? frames.Ticks[firstFrame + (video.Segments[segment].Frames / 2)] - originTicks

@@ -44,8 +44,7 @@ internal static class LadderPlanner
         ];
 
     /// <summary>Caps hold for 24 to 30 frames a second. Twice as many differ less from each other, and get 1.5 times the bits.</summary>
-    private static double CapFactor(double frameRate) =>
-        Math.Pow(1.5, Math.Log2(Math.Max(frameRate, 12) / Math.Clamp(frameRate, 24, 30)));
+    private static double CapFactor(double frameRate) => Math.Pow(1.5, Math.Log2(Math.Max(frameRate, 12) / Math.Clamp(frameRate, 24, 30)));
 
     private static List<LadderRung> Rungs(int shortSide, IReadOnlyList<LadderRung> ladder, bool keepsSize)
     {
@@ -54,7 +53,10 @@ internal static class LadderPlanner
         {
             rungs.Add(Own(shortSide, ladder.MinBy(rung => rung.ShortSide)!));
         }
-        else if (shortSide >= (keepsSize ? rungs[0].ShortSide + 2 : rungs[0].ShortSide * OwnRungFactor) && ladder.Any(rung => rung.ShortSide > shortSide))
+        else if (
+            shortSide >= (keepsSize ? rungs[0].ShortSide + 2 : rungs[0].ShortSide * OwnRungFactor)
+            && ladder.Any(rung => rung.ShortSide > shortSide)
+        )
         {
             rungs.Insert(0, Own(shortSide, rungs[0]));
         }

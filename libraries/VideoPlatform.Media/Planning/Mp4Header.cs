@@ -26,7 +26,10 @@ internal static class Mp4Header
                 )
                 {
                     var entry = Box.Enumerate(entries[8..]).First();
-                    tracks[stream] = new(entry.Type, IsCropped(entry), Edits(track, timescale), Pcm(entry)) { HasSeveralDescriptions = BinaryPrimitives.ReadUInt32BigEndian(entries.Span[4..]) > 1 };
+                    tracks[stream] = new(entry.Type, IsCropped(entry), Edits(track, timescale), Pcm(entry))
+                    {
+                        HasSeveralDescriptions = BinaryPrimitives.ReadUInt32BigEndian(entries.Span[4..]) > 1,
+                    };
                 }
             }
         }

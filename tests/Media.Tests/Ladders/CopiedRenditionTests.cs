@@ -11,7 +11,11 @@ public sealed class CopiedRenditionTests
     private const string Encode = "-c:v libx264 -preset veryfast -pix_fmt yuv420p -g 6 -sc_threshold 0 -b_strategy 0";
 
     /// <summary>The clip has two segments of two GOPs, each in a chunk.</summary>
-    private static readonly MediaSettings _settings = new MediaSettings { SegmentSeconds = 1.1, Ladder = [new(144, 600), new(48, 150)] }.ForStreaming();
+    private static readonly MediaSettings _settings = new MediaSettings
+    {
+        SegmentSeconds = 1.1,
+        Ladder = [new(144, 600), new(48, 150)],
+    }.ForStreaming();
 
     [Theory]
     [InlineData("mp4", "")]

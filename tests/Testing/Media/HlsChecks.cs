@@ -167,7 +167,12 @@ public static class HlsChecks
     /// Checks that each segment has one key frame, an IDR at its start, and starts exactly where the previous durations end. The first
     /// segment of an opening can have another one exactly in its middle (ADR 34).
     /// </summary>
-    private static List<(double Start, int Frames)> Boundaries(HlsTrack rendition, List<(double Time, bool IsKey)> frames, bool mayBeHalved, IEnumerable<int> copiedKeys)
+    private static List<(double Start, int Frames)> Boundaries(
+        HlsTrack rendition,
+        List<(double Time, bool IsKey)> frames,
+        bool mayBeHalved,
+        IEnumerable<int> copiedKeys
+    )
     {
         Assert.All(rendition.Segments, segment => Assert.Equal(5, FirstSlice(segment.Content)));
         var keys = Enumerable.Range(0, frames.Count).Where(i => frames[i].IsKey).ToList();
@@ -205,7 +210,12 @@ public static class HlsChecks
     {
         Assert.Equal([profile, .. rendition.Attributes["RESOLUTION"].Split('x'), "1:1", "yuv420p"], fields[..5]);
         Assert.Equal("tv", fields[6]);
-        var code = profile switch { "Constrained Baseline" => "42c0", "Main" => "4d40", _ => "6400" };
+        var code = profile switch
+        {
+            "Constrained Baseline" => "42c0",
+            "Main" => "4d40",
+            _ => "6400",
+        };
         Assert.Equal($"avc1.{code}{int.Parse(fields[5], CultureInfo.InvariantCulture):x2}", rendition.Attributes["CODECS"].Split(',')[0]);
         var size = Size($"{fields[1]},{fields[2]}");
         Assert.True(size.Long <= Math.Max(2, source.Long) && size.Short <= Math.Max(2, source.Short), $"{size} is larger than {source}");
