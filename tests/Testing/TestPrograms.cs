@@ -24,6 +24,7 @@ public static class TestPrograms
     internal static void PutOnPath()
     {
         PinnedPrograms.Use(Repository.Root, "helm");
+        PinnedPrograms.Use(Repository.Root, "mediamtx");
         PinnedPrograms.Use(Repository.Root, List);
         PinnedPrograms.Use(Repository.Root, PinnedPrograms.Platform);
     }
