@@ -1,7 +1,6 @@
 using Lifecycle.Store.Imports;
 using Upload.Api.Uploads;
 using VideoPlatform.Management.Requests;
-using VideoPlatform.Management.Webhooks;
 
 namespace Upload.Api.Imports;
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Upload.Api.Uploads;
-using VideoPlatform.Management.Webhooks;
 
 namespace Upload.Api.Imports;
 

@@ -33,12 +33,6 @@ public sealed class WebhookOptions
     /// <summary>Concurrent deliveries of one account: half of all, but at least one more than a single webhook can have.</summary>
     public int MaxConcurrentPerOwner => Math.Max(MaxConcurrentPerWebhook + 1, MaxConcurrent / 2);
 
-    /// <summary>Allows loopback, private and link-local receivers. For development and closed networks.</summary>
-    public bool AllowPrivateTargets { get; set; }
-
-    /// <summary>Hosts that can have any address, written as in the webhooks' URLs.</summary>
-    public IList<string> AllowedHosts { get; } = [];
-
     /// <summary>Seconds between two progress reports of a job.</summary>
     [Range(0.1, 3600, ErrorMessage = "webhooks:progressSeconds must be between 0.1 and 3600.")]
     public double ProgressSeconds { get; set; } = 10;

@@ -9,7 +9,7 @@ internal static class WebhookServices
         services.AddValidatedOptions<WebhookOptions>(WebhookOptions.Section);
         return services
             .AddSingleton<WebhookSecrets>()
-            .AddSingleton<WebhookTargets>()
+            .AddWebhookTargets()
             .AddSingleton<WebhookSender>()
             .AddSingleton<WebhookMetrics>()
             .AddHostedService<WebhookDispatcher>()

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using VideoPlatform.Management.Webhooks;
+using VideoPlatform.ServiceDefaults;
 
 namespace Lifecycle.Tests.Webhooks;
 

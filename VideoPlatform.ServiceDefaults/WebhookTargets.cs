@@ -1,7 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
+using Microsoft.Extensions.Options;
 
-namespace VideoPlatform.Management.Webhooks;
+namespace VideoPlatform.ServiceDefaults;
 
 /// <summary>Thrown if the receiver's host has an address that webhooks must not reach.</summary>
 public sealed class RefusedTargetException() : IOException("The host has an address that is not public.");
@@ -10,7 +11,7 @@ public sealed class RefusedTargetException() : IOException("The host has an addr
 /// Connects to receivers. Webhook URLs are untrusted: all addresses of the host must be public when the connection is made. The connection
 /// uses these addresses, because a second DNS lookup could return others.
 /// </summary>
-public sealed class WebhookTargets(IOptions<WebhookOptions> options)
+public sealed class WebhookTargets(IOptions<WebhookTargetOptions> options)
 {
     /// <summary>
     /// IPv4: special-purpose addresses (RFC 6890), including multicast and reserved ones. IPv6: addresses for protocols such as Teredo, for
@@ -43,10 +44,12 @@ public sealed class WebhookTargets(IOptions<WebhookOptions> options)
     public bool Refuses(string host) => IPAddress.TryParse(host, out var literal) && !Accepts(host, [literal]);
 
     /// <summary>Implements <see cref="SocketsHttpHandler.ConnectCallback"/>.</summary>
+    public ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken ct) =>
+        ConnectAsync(context.DnsEndPoint.Host, context.DnsEndPoint.Port, ct);
+
     /// <exception cref="RefusedTargetException">An address of the host is not public. No connection was made.</exception>
-    public async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken ct)
+    public async ValueTask<Stream> ConnectAsync(string host, int port, CancellationToken ct)
     {
-        var (host, port) = (context.DnsEndPoint.Host, context.DnsEndPoint.Port);
         IPAddress[] addresses = IPAddress.TryParse(host, out var literal) ? [literal] : await Dns.GetHostAddressesAsync(host, ct);
         if (!Accepts(host, addresses))
         {
