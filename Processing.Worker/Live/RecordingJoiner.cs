@@ -2,20 +2,19 @@ using FFMpegCore;
 using Lifecycle.Store.Live;
 using Processing.Worker.Tasks;
 using VideoPlatform.Media.Live;
+using VideoPlatform.Media.Live.Matroska;
 using VideoPlatform.Media.Planning;
 
 namespace Processing.Worker.Live;
 
 /// <summary>
 /// Joins the recorded pieces of a broadcast into one file. The pieces of one generation are simply concatenated. Several generations are
-/// remuxed, one after the other in time. Only silence is encoded, for a generation without sound if another one has sound.
+/// remuxed, one after the other in time. Video is encoded only if their codecs differ. AV1 becomes a Matroska file.
 /// </summary>
 internal sealed class RecordingJoiner(ObjectStore objects, FfmpegRunner ffmpeg, ScratchSpace scratch)
 {
     /// <summary>Name prefix of pieces in which all sound is filled-in silence.</summary>
     public const string Mute = "mute";
-
-    private const string PartName = "part.ts";
 
     private static readonly MediaSettings _limits = new() { StallTimeoutSeconds = 120, TaskTimeoutSeconds = 6 * 3600 };
 
@@ -24,29 +23,42 @@ internal sealed class RecordingJoiner(ObjectStore objects, FfmpegRunner ffmpeg, 
         var generations = pieces.GroupBy(piece => piece.Generation).OrderBy(generation => generation.Key).ToList();
         var isMute = pieces.All(piece => piece.Key.Contains($"/{Mute}-"));
         scratch.Admit(BytesFor(generations, isMute));
-        var source = Path.Combine(folder, "source.ts");
-        if (generations is [var only] && !isMute)
+        var paths = generations.ConvertAll(generation => Path.Combine(folder, $"generation-{generation.Key}.ts"));
+        foreach (var (generation, path) in generations.Zip(paths))
         {
-            await ConcatAsync(only, source, ct);
+            await ConcatAsync(generation, path, ct);
+        }
+
+        var isAv1 = Av1Recording.CanJoin(paths);
+        if (paths is [var only] && !isMute && !isAv1)
+        {
+            return only;
+        }
+
+        var source = Path.Combine(folder, "source");
+        await using FileStream joined = new(source, FileMode.Create, FileAccess.Write);
+        if (isAv1)
+        {
+            scratch.Admit(pieces.Sum(piece => piece.Bytes));
+            var path = await Av1Recording.JoinAsync(paths, ct);
+            await AppendAsync(path, LiveArguments.IndexAv1(path, needsAudio: !isMute, "part.mkv"), joined, folder, ct);
             return source;
         }
 
         List<(string Path, IMediaAnalysis Probe)> parts = [];
-        foreach (var generation in generations)
+        foreach (var recorded in paths)
         {
-            var path = Path.Combine(folder, $"generation-{generation.Key}.ts");
-            await ConcatAsync(generation, path, ct);
+            var path = Av1Recording.CanJoin([recorded]) ? await Av1Recording.JoinAsync([recorded], ct) : recorded;
             parts.Add((path, await ProbeAsync(path, folder, ct)));
         }
 
+        parts.RemoveAll(part => part.Probe.Video is null);
         var needsAudio = !isMute && parts.Exists(part => part.Probe.Audio.Any());
         var offset = 0.0;
-        await using FileStream joined = new(source, FileMode.Create, FileAccess.Write);
-        foreach (var (path, probe) in parts.Where(part => part.Probe.Video is not null))
+        foreach (var (path, probe) in parts)
         {
-            var remux = LiveArguments.Remux(path, offset, probe.Audio.Any(), needsAudio, PartName);
+            var remux = LiveArguments.Remux(path, probe, parts.ConvertAll(part => part.Probe), offset, needsAudio, "part.ts");
             offset += await AppendAsync(path, remux, joined, folder, ct);
-            File.Delete(path);
         }
 
         return source;
@@ -62,13 +74,15 @@ internal sealed class RecordingJoiner(ObjectStore objects, FfmpegRunner ffmpeg, 
         return sizes.Sum() + (sizes.Count > 1 || isMute ? 2 * sizes.Max() : 0);
     }
 
+    /// <summary>Remuxes a file to the end of the joined one, and deletes it.</summary>
     /// <returns>The appended duration in seconds.</returns>
     private async Task<double> AppendAsync(string path, IReadOnlyList<string> remux, FileStream joined, string folder, CancellationToken ct)
     {
         var work = FfmpegRunner.CreateWorkDir(folder);
         FfmpegProgress progress = new("out_time_us", 0, 0, null);
         await ffmpeg.RunAsync(FfmpegCommand.Of(_limits, remux, work, path) with { OnLine = progress.Accept }, ct);
-        var part = Path.Combine(work, PartName);
+        File.Delete(path);
+        var part = Path.Combine(work, remux[^1]);
         var seconds = (await ProbeAsync(part, work, ct)).DurationSeconds;
         await using (var repacked = OutputFile.OpenRead(part))
         {
@@ -92,5 +106,5 @@ internal sealed class RecordingJoiner(ObjectStore objects, FfmpegRunner ffmpeg, 
     }
 
     private Task<IMediaAnalysis> ProbeAsync(string path, string folder, CancellationToken ct) =>
-        new SourceProbe(ffmpeg, _limits, folder).ProbeAsync(path, "mpegts", ct);
+        new SourceProbe(ffmpeg, _limits, folder).ProbeAsync(path, Path.GetExtension(path) == ".mkv" ? "matroska" : "mpegts", ct);
 }

@@ -1,5 +1,6 @@
 using FFMpegCore;
 using VideoPlatform.Media.Ffmpeg;
+using VideoPlatform.Media.Live.Matroska;
 using VideoPlatform.Media.Planning;
 
 namespace VideoPlatform.Media.Live;
@@ -23,6 +24,7 @@ internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
         var path = Path.Combine(folder, "probe.ts");
         await using FileStream file = new(path, FileMode.Create, FileAccess.Write, FileShare.Read);
         List<byte[]> read = [];
+        Av1Remuxer remuxer = new();
         var begun = time.GetTimestamp();
         for (var until = _first; ; until += _first)
         {
@@ -32,7 +34,7 @@ internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
                 if (file.Length < MaxBytes && await input.NextAsync(ct) is { } bytes)
                 {
                     read.Add(bytes);
-                    await file.WriteAsync(bytes, ct);
+                    await file.WriteAsync(remuxer.Add(bytes), ct);
                 }
                 else
                 {
@@ -41,7 +43,7 @@ internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
             }
 
             await file.FlushAsync(ct);
-            if (await AskAsync(path, folder, ct) is { Video: not null } probe)
+            if (await AskAsync(path, remuxer.Format, folder, ct) is { Video: not null } probe)
             {
                 input.PutBack(read);
                 return probe;
@@ -53,11 +55,11 @@ internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
         }
     }
 
-    private async Task<IMediaAnalysis?> AskAsync(string path, string folder, CancellationToken ct)
+    private async Task<IMediaAnalysis?> AskAsync(string path, string format, string folder, CancellationToken ct)
     {
         try
         {
-            return await new SourceProbe(ffmpeg, _limits, folder, niceness: 0).ProbeAsync(path, "mpegts", ct);
+            return await new SourceProbe(ffmpeg, _limits, folder, niceness: 0).ProbeAsync(path, format, ct);
         }
         catch (MediaFailureException failure) when (failure.Failure.Category is not FailureCategory.Storage)
         {

@@ -1,5 +1,7 @@
+using FFMpegCore;
 using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Ffmpeg;
+using VideoPlatform.Media.Planning;
 
 namespace VideoPlatform.Media.Live;
 
@@ -16,6 +18,8 @@ internal static class LiveArguments
 
     /// <summary>Length of a fragment, which is the delay that it adds to a segment.</summary>
     private const int FragmentMicroseconds = 200_000;
+
+    private const string RecordedAudio = "-c:a aac -b:a 192k -ar 48000 -ac 2";
 
     /// <summary>Debian's CA file. On other systems the TLS library uses its own default.</summary>
     private const string SystemCaFile = "/etc/ssl/certs/ca-certificates.crt";
@@ -76,26 +80,54 @@ internal static class LiveArguments
             output,
         ];
 
-    /// <summary>Moves a recorded generation to its time in the recording, in seconds.</summary>
+    /// <summary>
+    /// Moves a recorded generation to its time in the recording, in seconds. A track cannot change its codec, so if the generations differ,
+    /// all become H.264 or AAC.
+    /// </summary>
     /// <param name="needsAudio">Whether the output has audio. It is silence if the generation has none.</param>
-    public static IReadOnlyList<string> Remux(string path, double offset, bool hasAudio, bool needsAudio, string output) =>
+    public static IReadOnlyList<string> Remux(
+        string path,
+        IMediaAnalysis own,
+        IReadOnlyList<IMediaAnalysis> all,
+        double offset,
+        bool needsAudio,
+        string output
+    )
+    {
+        var (video, audio) = (own.Video!.CodecName, own.Audio.FirstOrDefault()?.CodecName);
+        var keepsVideo = video == "h264" || (video != "av1" && all.All(each => each.Video!.CodecName == video));
+        var keepsAudio = audio == "aac" || all.All(each => each.Audio.FirstOrDefault()?.CodecName == audio);
+        return
         [
             .. FfmpegArguments.Quiet,
-            .. FfmpegArguments.Input("mpegts"),
+            .. FfmpegArguments.Input(own.Format.FormatName.Split(',')[0]),
             "-i",
             FfmpegArguments.FileUrl(path),
             .. !needsAudio ? ["-map", "0:v:0"]
-            : hasAudio ? "-map 0:v:0 -map 0:a:0? -c:a copy".Split(' ')
+            : audio is not null ? $"-map 0:v:0 -map 0:a:0? {(keepsAudio ? "-c:a copy" : RecordedAudio)}".Split(' ')
             : [.. _silence, "-map", "0:v:0", "-map", "1:a:0", .. _audio, "-shortest"],
-            .. $"-c:v copy -muxdelay 0 -muxpreload 0 -output_ts_offset {offset:0.000000} -f mpegts {output}".Split(' '),
+            .. (keepsVideo ? "-c:v copy" : "-c:v libx264 -threads 1 -preset veryfast -crf 18 -bf 0 -g 120 -pix_fmt yuv420p").Split(' '),
+            .. $"-muxdelay 0 -muxpreload 0 -output_ts_offset {offset:0.000000} -f mpegts {output}".Split(' '),
+        ];
+    }
+
+    /// <summary>Gives a recording of AV1 a duration and an index. Audio is encoded, because its parameters cannot change there.</summary>
+    public static IReadOnlyList<string> IndexAv1(string path, bool needsAudio, string output) =>
+        [
+            .. FfmpegArguments.Quiet,
+            .. FfmpegArguments.Input("matroska"),
+            "-i",
+            FfmpegArguments.FileUrl(path),
+            .. FfmpegArguments.BitExact,
+            .. $"-c:v copy {(needsAudio ? RecordedAudio : "-an")} -f matroska {output}".Split(' '),
         ];
 
     /// <summary>Everything runs in one thread, because a slot is one core.</summary>
-    public static IEnumerable<string> Input(string name, string protocol) =>
+    public static IEnumerable<string> Input(string name, string protocol, string format = "mpegts") =>
         [
             .. _quiet,
             .. (
-                $"-protocol_whitelist {protocol} -format_whitelist mpegts -f mpegts -probesize 1000000 -analyzeduration 1000000"
+                $"-protocol_whitelist {protocol} -format_whitelist {format} -f {format} -probesize 1000000 -analyzeduration 1000000"
                 + " -threads 1 -filter_complex_threads 1"
             ).Split(' '),
             .. FfmpegArguments.BoundedPictures,

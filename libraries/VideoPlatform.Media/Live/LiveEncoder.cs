@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Ffmpeg;
+using VideoPlatform.Media.Live.Matroska;
 
 namespace VideoPlatform.Media.Live;
 
@@ -18,7 +19,7 @@ internal sealed class LiveEncoder(FfmpegRunner ffmpeg, LivePlan plan, string wor
             await ColourFilters.PrepareAsync(plan.Picture, workDir, ct);
             FfmpegPipeCommand command = new()
             {
-                Arguments = LiveArguments.Encoder(plan, LiveArguments.Input("pipe:0", "pipe"), "pipe:1"),
+                Arguments = LiveArguments.Encoder(plan, LiveArguments.Input("pipe:0", "pipe", plan.InputFormat), "pipe:1"),
                 WorkDir = workDir,
                 AtMost = atMost,
             };
@@ -46,12 +47,14 @@ internal sealed class LiveEncoder(FfmpegRunner ffmpeg, LivePlan plan, string wor
 
     private static async Task FeedAsync(EncoderQueue input, Stream pipe, CancellationToken ct)
     {
+        Av1Remuxer remuxer = new();
         while (await input.NextAsync(ct) is { } bytes)
         {
-            await pipe.WriteAsync(bytes, ct);
+            await pipe.WriteAsync(remuxer.Add(bytes), ct);
             await pipe.FlushAsync(ct);
         }
 
+        await pipe.WriteAsync(remuxer.Complete(), ct);
         pipe.Close();
     }
 }

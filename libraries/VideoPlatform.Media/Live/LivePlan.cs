@@ -35,6 +35,9 @@ internal sealed record LivePlan(PictureFormat Picture, LiveRate Rate, bool HasAu
 
     public const int AudioBandwidth = AudioKbps * 1100;
 
+    /// <summary>ffmpeg's name of the container that the encoder gets.</summary>
+    public string InputFormat { get; init; } = "mpegts";
+
     public EncoderProfile Profile => EncoderProfile.ForLive(Rate.SegmentFrames);
 
     /// <summary>The load on a slot in pixels per second.</summary>
@@ -57,7 +60,10 @@ internal sealed record LivePlan(PictureFormat Picture, LiveRate Rate, bool HasAu
             throw new InputRefusedException($"The video is {width}x{height}; the maximum is {MaxLongSide}x{MaxShortSide}.");
         }
 
-        return Of(PicturePlanner.Plan(video), LiveRate.Of(video), input.Audio.Any(), preset, pixelsPerSecond);
+        return Of(PicturePlanner.Plan(video), LiveRate.Of(video), input.Audio.Any(), preset, pixelsPerSecond) with
+        {
+            InputFormat = input.Format.FormatName == "matroska,webm" ? "matroska" : "mpegts",
+        };
     }
 
     /// <summary>Chooses as many rungs as the slot can encode. If even the fewest are too many, a frame rate above 30 is halved.</summary>

@@ -12,9 +12,7 @@ public sealed class CodecTests
     [InlineData(0x13, "", "Screen Video")]
     [InlineData(0x14, "", "VP6")]
     [InlineData(0x19, "", "MPEG-4")]
-    [InlineData(0x1D, "", "AV1")]
     [InlineData(0x1F, "", "unknown")]
-    [InlineData(0x91, "av01", "AV1")]
     [InlineData(0x91, "vp09", "VP9")]
     public void A_picture_s_codec_is_named(byte first, string fourCc, string codec) =>
         Assert.Equal(new Message.Foreign(IsPicture: true, codec), Read(FlvTag.Picture, first, fourCc));
@@ -25,7 +23,7 @@ public sealed class CodecTests
     [InlineData(0x6F, "", "Nellymoser")]
     [InlineData(0x72, "", "G.711")]
     [InlineData(0xB6, "", "Speex")]
-    [InlineData(0x91, "Opus", "Opus")]
+    [InlineData(0x91, "fLaC", "fLaC")]
     public void A_sound_s_codec_is_named(byte first, string fourCc, string codec) =>
         Assert.Equal(new Message.Foreign(IsPicture: false, codec), Read(FlvTag.Sound, first, fourCc));
 

@@ -62,7 +62,7 @@ public sealed class TrackRuleTests
 
     [Theory]
     [InlineData("hvc1", "parameters are invalid")]
-    [InlineData("av01", "AV1")]
+    [InlineData("av01", "parameters are invalid")]
     [InlineData("vp09", "VP9")]
     public void Codecs_of_enhanced_RTMP_are_refused_by_name(string codec, string why)
     {

@@ -10,14 +10,14 @@ internal sealed class Ingest : IAsyncDisposable
     private readonly WebApplication _api = LocalServer.Create();
     private readonly List<Process> _broadcasters = [];
     private WebApplication _server = null!;
-    private volatile bool _isPlayed;
+    private int _plays;
 
     private Ingest() =>
         _api.Run(context =>
         {
             if (context.Request.Path == "/ingest/play")
             {
-                _isPlayed = true;
+                Interlocked.Increment(ref _plays);
             }
 
             return Task.CompletedTask;
@@ -43,7 +43,8 @@ internal sealed class Ingest : IAsyncDisposable
     public string UrlOf(string name) => $"rtmp://127.0.0.1:{Port}/live/{name}";
 
     /// <summary>Waits until a worker has asked for a stream. It would receive an earlier broadcast only from the next key frame.</summary>
-    public Task UntilPlayedAsync(TimeSpan within) => Poll.UntilAsync(() => _isPlayed, within, "a worker at the ingest");
+    public Task UntilPlayedAsync(TimeSpan within, int times = 1) =>
+        Poll.UntilAsync(() => Volatile.Read(ref _plays) >= times, within, "a worker at the ingest");
 
     /// <summary>Pushes a file in real time. The process ends with the file.</summary>
     /// <param name="output">More options of ffmpeg.</param>

@@ -46,7 +46,7 @@ internal static class FlvMessages
             return new Message.Foreign(IsPicture: false, foreign);
         }
 
-        if (body.Length <= (number == 9 ? Header : 2))
+        if (body.Length <= (number == 9 ? Header : 2) && body is not [0x90, _, _, _, _]) // Opus needs no header
         {
             return null;
         }
@@ -59,8 +59,12 @@ internal static class FlvMessages
         };
         return (codec, type) switch
         {
+            ("Opus", 0) => OpusAudio.IsSupported(data.Span)
+                ? new Message.SoundParameters(OpusAudio.Coding)
+                : new Message.Foreign(IsPicture: false, "Opus with more than two channels"),
+            (_, 0) when data.IsEmpty => null,
             ("mp4a", 0) => new Message.SoundParameters(SoundCoding.OfAac(data.Span)),
-            ("mp4a", 1) => new Message.Sound(null, data),
+            ("mp4a" or "Opus", 1) => new Message.Sound(null, data),
             (".mp3", 1) => MpegAudio.Read(data.Span) is var (coding, _) ? new Message.Sound(coding, data) : null,
             (_, 0 or 1) => new Message.Foreign(IsPicture: false, codec.Trim()),
             _ => null,
@@ -99,7 +103,7 @@ internal static class FlvMessages
             return null;
         }
 
-        if (codec is not ("H.264" or "HEVC"))
+        if (codec is not ("H.264" or "HEVC" or "AV1"))
         {
             return new Message.Foreign(IsPicture: true, codec);
         }
@@ -107,6 +111,8 @@ internal static class FlvMessages
         var offset = isExtended ? Header : 2; // where the offset from decoding to presentation is
         return (isExtended ? body[0] & 0x0F : body[1]) switch
         {
+            0 when codec == "AV1" => new Message.PictureParameters(PictureCoding.OfAv1(body.AsSpan(Header))),
+            1 when codec == "AV1" => new Message.Picture(kind == 1, 0, body.AsMemory(Header)), // it has no offset
             0 => new Message.PictureParameters(PictureCoding.Of(codec == "HEVC", body.AsSpan(Header))),
             1 when body.Length > offset + 3 => new Message.Picture(kind == 1, OffsetOf(body.AsSpan(offset)), body.AsMemory(offset + 3)),
             3 when isExtended => new Message.Picture(kind == 1, 0, body.AsMemory(Header)),

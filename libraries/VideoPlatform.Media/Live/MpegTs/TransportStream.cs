@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using VideoPlatform.Media.Boxes;
+using VideoPlatform.Media.Live.Tracks;
 
 namespace VideoPlatform.Media.Live.MpegTs;
 
@@ -10,14 +11,22 @@ namespace VideoPlatform.Media.Live.MpegTs;
 /// </summary>
 internal sealed class TransportStream(byte pictureType, byte soundType)
 {
+    public const int Picture = 0x100;
+    public const int Sound = 0x101;
+
     private const int HeaderBytes = 4;
     private const int Tables = 0x1000;
-    private const int Picture = 0x100;
-    private const int Sound = 0x101;
 
     private readonly Dictionary<int, int> _counters = [];
     private readonly ArrayBufferWriter<byte> _written = new(64 << 10);
     private bool _hasBegun;
+
+    /// <summary>A private descriptor: the frames are plain OBUs, not those of AOM's mapping, and only Av1Remuxer reads them.</summary>
+    private static ReadOnlySpan<byte> Av1Descriptor => "\u0005\u0004OBUs"u8;
+
+    /// <summary>Whether this class has written the stream, with AV1 video.</summary>
+    public static bool HasAv1(ReadOnlySpan<byte> start) =>
+        start[..Math.Min(start.Length, 2 * TransportPacket.Length)].IndexOf(Track(PictureCoding.Av1, Picture, Av1Descriptor)) >= 0;
 
     /// <summary>The packets written since the last call.</summary>
     public byte[] Take()
@@ -46,7 +55,9 @@ internal sealed class TransportStream(byte pictureType, byte soundType)
             0,
             0,
             1,
-            isPicture ? (byte)0xE0 : (byte)0xC0,
+            isPicture ? (byte)0xE0
+            : soundType == SoundCoding.Opus ? (byte)0xBD
+            : (byte)0xC0,
             .. isPicture || length > 0xFFFF ? [0, 0] : (byte[])[(byte)(length >> 8), (byte)length],
             0x84,
             .. times,
@@ -70,35 +81,17 @@ internal sealed class TransportStream(byte pictureType, byte soundType)
     private void WriteTables()
     {
         WritePackets(0, [], Section([0x00, 0xB0, 13, 0, 1, 0xC1, 0, 0, 0, 1, 0xE0 | (Tables >> 8), Tables & 0xFF]));
-        WritePackets(
-            Tables,
-            [],
-            Section([
-                0x02,
-                0xB0,
-                23,
-                0,
-                1,
-                0xC1,
-                0,
-                0,
-                0xE0 | (Picture >> 8),
-                Picture & 0xFF,
-                0xF0,
-                0,
-                pictureType,
-                0xE0 | (Picture >> 8),
-                Picture & 0xFF,
-                0xF0,
-                0,
-                soundType,
-                0xE0 | (Sound >> 8),
-                Sound & 0xFF,
-                0xF0,
-                0,
-            ])
-        );
+        byte[] tracks =
+        [
+            .. Track(pictureType, Picture, pictureType == PictureCoding.Av1 ? Av1Descriptor : []),
+            .. Track(soundType, Sound, soundType == SoundCoding.Opus ? [5, 4, .. "Opus"u8, 0x7F, 2, 0x80, 2] : []), // two channels
+        ];
+        byte[] programme = [0, 1, 0xC1, 0, 0, 0xE0 | (Picture >> 8), Picture & 0xFF, 0xF0, 0, .. tracks];
+        WritePackets(Tables, [], Section([0x02, 0xB0, (byte)(programme.Length + sizeof(uint)), .. programme]));
     }
+
+    private static byte[] Track(byte type, int id, ReadOnlySpan<byte> descriptors) =>
+        [type, (byte)(0xE0 | (id >> 8)), (byte)id, 0xF0, (byte)descriptors.Length, .. descriptors];
 
     /// <returns>The checksum, which is 0 for bytes that end with their own.</returns>
     public static uint Checksum(ReadOnlySpan<byte> bytes)

@@ -3,7 +3,7 @@ using VideoPlatform.Media.Boxes;
 
 namespace VideoPlatform.Media.Live.Tracks;
 
-/// <summary>Describes a picture's codec, H.264 or HEVC, and the parameter sets that a transport stream has before key frames.</summary>
+/// <summary>Describes a picture's codec, H.264, HEVC or AV1, and the parameter sets that a transport stream has before key frames.</summary>
 /// <param name="parameters">The parameter sets, each after a start code.</param>
 /// <param name="lengthBytes">Size of the length field before each unit, or 0 if units have start codes.</param>
 internal sealed class PictureCoding(bool isHevc, byte[] parameters, int lengthBytes)
@@ -11,14 +11,23 @@ internal sealed class PictureCoding(bool isHevc, byte[] parameters, int lengthBy
     /// <summary>Stream types (ISO/IEC 13818-1, table 2-34).</summary>
     public const byte Avc = 0x1B;
     public const byte Hevc = 0x24;
+    public const byte Av1 = 0x06;
 
     private static readonly byte[] _startCode = [0, 0, 0, 1];
 
     private readonly byte[] _parameters = parameters;
 
-    public string Name => isHevc ? "HEVC" : "H.264";
+    public string Name =>
+        IsAv1 ? "AV1"
+        : isHevc ? "HEVC"
+        : "H.264";
 
-    public byte StreamType => isHevc ? Hevc : Avc;
+    public byte StreamType =>
+        IsAv1 ? Av1
+        : isHevc ? Hevc
+        : Avc;
+
+    private bool IsAv1 { get; init; }
 
     public bool IsLike(PictureCoding other) => StreamType == other.StreamType && _parameters.AsSpan().SequenceEqual(other._parameters);
 
@@ -53,10 +62,21 @@ internal sealed class PictureCoding(bool isHevc, byte[] parameters, int lengthBy
         }
     }
 
+    /// <param name="record">AV1CodecConfigurationRecord. Its sequence header is optional, because key frames repeat it.</param>
+    public static PictureCoding? OfAv1(ReadOnlySpan<byte> record) =>
+        record is [0x81, _, _, _, .. var units]
+            ? new(isHevc: false, Av1Units.FindSequence(units, out _).ToArray(), 0) { IsAv1 = true }
+            : null;
+
     /// <summary>Packs a picture for a transport stream: units get start codes (annex B) instead of FLV's lengths.</summary>
     /// <returns>The packed picture, or <see langword="null"/> if its lengths are invalid.</returns>
     public byte[]? Pack(ReadOnlySpan<byte> picture, bool isKey)
     {
+        if (IsAv1)
+        {
+            return [.. isKey && Av1Units.FindSequence(picture, out _).IsEmpty ? _parameters : [], .. Av1Units.WithoutDelimiter(picture)];
+        }
+
         MemoryStream packed = new(picture.Length + _parameters.Length + 64);
         packed.Write(_startCode);
         packed.Write(isHevc ? [0x46, 0x01, 0x50] : [0x09, 0xF0]); // a delimiter, for readers that start in the middle

@@ -2,7 +2,7 @@ using VideoPlatform.Media.Boxes;
 
 namespace VideoPlatform.Media.Live.Tracks;
 
-/// <summary>Describes the coding of sound that a transport stream can carry: AAC or MPEG audio.</summary>
+/// <summary>Describes the coding of sound that a transport stream can carry: AAC, MPEG audio or Opus.</summary>
 /// <param name="Profile">
 /// The audio object type (ISO/IEC 14496-3, table 1.17): 1 to 4 for AAC, 33 and 34 for MPEG's layers II and III.
 /// </param>
@@ -10,6 +10,9 @@ namespace VideoPlatform.Media.Live.Tracks;
 /// <param name="Layout">AAC's channel configuration, 1 to 7; for MPEG audio the number of channels.</param>
 internal sealed record SoundCoding(byte Profile, int SampleRate, int Layout)
 {
+    /// <summary>The stream type of private data.</summary>
+    public const byte Opus = 0x06;
+
     private const int AdtsBytes = 7;
 
     private static readonly int[] _rates =
@@ -47,6 +50,7 @@ internal sealed record SoundCoding(byte Profile, int SampleRate, int Layout)
 
     public string Name =>
         IsAac ? "AAC"
+        : IsOpus ? "Opus"
         : Profile == MpegAudio.LayerTwo ? "MP2"
         : "MP3";
 
@@ -55,16 +59,32 @@ internal sealed record SoundCoding(byte Profile, int SampleRate, int Layout)
     /// <summary>Stream type (ISO/IEC 13818-1, table 2-34).</summary>
     public byte StreamType =>
         IsAac ? (byte)0x0F
+        : IsOpus ? Opus
         : SampleRate >= 32_000 ? (byte)0x03
         : (byte)0x04;
 
     /// <summary>Duration of a frame in ticks of 1/90000 s.</summary>
-    public long FrameTicks => (IsAac ? 1024 : MpegAudio.SamplesOf(this)) * TrackClock.Second / SampleRate;
+    public long FrameTicks =>
+        (
+            IsAac ? 1024
+            : IsOpus ? 960
+            : MpegAudio.SamplesOf(this)
+        )
+        * TrackClock.Second
+        / SampleRate;
 
     private bool IsAac => Profile < MpegAudio.LayerTwo;
 
+    private bool IsOpus => Profile == OpusAudio.Profile;
+
     /// <summary>A packed frame of silence.</summary>
-    public byte[] Silence => IsAac ? Pack(Convert.FromHexString(_silences[Layout])) : MpegAudio.Silence(this);
+    public byte[] Silence =>
+        IsAac ? Pack(Convert.FromHexString(_silences[Layout]))
+        : IsOpus ? Pack(OpusAudio.Silence)
+        : MpegAudio.Silence(this);
+
+    /// <summary>Returns the duration of a packed frame. Only in Opus can it differ from <see cref="FrameTicks"/>.</summary>
+    public long TicksOf(ReadOnlySpan<byte> packed) => IsOpus ? OpusAudio.TicksOf(OpusAudio.Unpack(packed)) : FrameTicks;
 
     /// <param name="config">AudioSpecificConfig (ISO/IEC 14496-3, 1.6.2.1).</param>
     /// <returns>The coding, or <see langword="null"/> if an ADTS header cannot express its profile, rate or layout.</returns>
@@ -112,7 +132,7 @@ internal sealed record SoundCoding(byte Profile, int SampleRate, int Layout)
     {
         if (!IsAac)
         {
-            return frame.ToArray();
+            return IsOpus ? OpusAudio.Pack(frame) : frame.ToArray();
         }
 
         var length = AdtsBytes + frame.Length;

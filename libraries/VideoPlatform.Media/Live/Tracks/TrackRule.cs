@@ -231,11 +231,11 @@ internal sealed class TrackRule
         IsMute = false;
         if (_soundGap.IsFilled && at + (coding.FrameTicks / 2) < _soundGap.End)
         {
-            _soundGap.IsBack(at + coding.FrameTicks, _pictureGap.End);
+            _soundGap.IsBack(at + coding.TicksOf(data), _pictureGap.End);
             return; // silence was already written for this time
         }
 
-        _soundGap.Came(at + coding.FrameTicks, _pictureGap.End);
+        _soundGap.Came(at + coding.TicksOf(data), _pictureGap.End);
         _output.Enqueue(frame);
         if (_pictureGap.Lacks(at) is var lacks && lacks >= LostAfter)
         {
@@ -270,7 +270,7 @@ internal sealed class TrackRule
             }
             else
             {
-                _soundGap.Came(frame.Decode + _heard.FrameTicks, _pictureGap.End);
+                _soundGap.Came(frame.Decode + _heard.TicksOf(frame.Data), _pictureGap.End);
             }
 
             _output.Enqueue(frame);
