@@ -1,8 +1,13 @@
 using System.Net;
+using System.Net.Security;
+using Live.Ingest.MediaMtx;
 using Live.Ingest.Relay;
+using Live.Ingest.Restreaming;
 using Live.Ingest.Sessions;
+using Live.Ingest.Tls;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
 using VideoPlatform.ServiceDefaults;
 
 namespace Live.Ingest;
@@ -30,26 +35,54 @@ public static class IngestServer
         // 2. Live.Api decides who can publish and play; the relay connects them.
         builder.Services.AddSingleton<LiveApiCallbacks>().AddSingleton<StreamRelay>();
 
-        // 3. RTMP, and HTTP for health checks.
+        // 3. SRT and WHIP come from MediaMTX, and restreams go to other servers.
+        builder.Services.AddValidatedOptions<RestreamOptions>(RestreamOptions.Section);
+        builder.Services.AddMediaMtx().AddWebhookTargets().AddSingleton<RestreamConnector>().AddSingleton<Restreamer>();
+
+        // 4. RTMP and RTMPS, and HTTP for health checks and MediaMTX.
+        builder.Services.AddValidatedOptions<RtmpsOptions>(RtmpsOptions.Section);
+        builder.Services.AddSingleton<RtmpsCertificate>().AddSingleton<RtmpConnectionHandler>();
         builder.WebHost.UseSockets(sockets => sockets.MaxReadBufferSize = ReadAheadBytes).ConfigureKestrel(ListenForRtmp);
         KeepHttpAddresses(builder.Configuration);
 
-        return builder.Build().MapDefaultEndpoints();
+        return builder.Build().MapMediaMtx().MapDefaultEndpoints();
     }
 
     private static void ListenForRtmp(KestrelServerOptions kestrel)
     {
-        var options = kestrel.ApplicationServices.GetOptions<IngestOptions>();
-        if (options.Address.Length == 0)
+        var services = kestrel.ApplicationServices;
+        var (options, handler) = (services.GetOptions<IngestOptions>(), services.GetRequiredService<RtmpConnectionHandler>());
+        Listen(options.Port, null);
+        if (services.GetOptions<RtmpsOptions>() is { CertificateFile.Length: > 0 } rtmps)
         {
-            kestrel.ListenAnyIP(options.Port, UseRtmp);
-        }
-        else
-        {
-            kestrel.Listen(IPAddress.Parse(options.Address), options.Port, UseRtmp);
+            var certificate = services.GetRequiredService<RtmpsCertificate>();
+            certificate.Load(); // a wrong file stops the start
+            TlsHandshakeCallbackOptions tls = new()
+            {
+                HandshakeTimeout = TimeSpan.FromSeconds(options.StartTimeoutSeconds),
+                OnConnection = _ =>
+                    new(new SslServerAuthenticationOptions { ServerCertificateContext = certificate.Load(), ApplicationProtocols = [] }),
+            };
+            Listen(rtmps.Port, tls);
         }
 
-        static void UseRtmp(ListenOptions listener) => listener.UseConnectionHandler<RtmpConnectionHandler>();
+        void Listen(int port, TlsHandshakeCallbackOptions? tls)
+        {
+            if (options.Address.Length == 0)
+            {
+                kestrel.ListenAnyIP(port, UseRtmp);
+            }
+            else
+            {
+                kestrel.Listen(IPAddress.Parse(options.Address), port, UseRtmp);
+            }
+
+            void UseRtmp(ListenOptions listener)
+            {
+                listener.Use(next => connection => handler.LimitAsync(connection, next));
+                (tls is null ? listener : listener.UseHttps(tls)).Run(handler.OnConnectedAsync);
+            }
+        }
     }
 
     /// <summary>Kestrel ignores URLS and HTTP_PORTS once it has an endpoint of its own, so they become such endpoints too.</summary>

@@ -34,6 +34,7 @@ var uploads = builder.AddReplicas<Projects.Upload_Api>("upload-api", builder.Cou
 var live = builder.AddLiveStreams(service =>
     WithStores(service, migrations.AddRole("live-api", videodb)).WithEnvironment("Accounts__Secret", accountSecret).WithRegistration()
 );
+var mediaMtx = builder.AddMediaMtx(live);
 
 var chunksDatabase = migrations.AddRole("storage-metadata", storagedb);
 var chunkStore = builder.IsMinimal() ? null : builder.AddChunkStore(chunksDatabase, builder.Count("storage-node", 5));
@@ -82,6 +83,7 @@ builder
     .WithUpstream("LIVE_API", [live.Api])
     .WithUpstream("STORAGE_METADATA", metadata)
     .WithUpstream("WEB", web)
+    .WithUpstream("MEDIAMTX", mediaMtx)
     .WithEnvironment("GATEWAY_CACHE", builder.Configuration["GATEWAY_CACHE"] is "off" ? "off" : "segments")
     .WithGatewaySettings()
     .WithHttpEndpoint(port: 8080, targetPort: 8080)

@@ -17,6 +17,7 @@ internal sealed record LiveStreams(
 internal static class LiveStreamResources
 {
     private const int RtmpPort = 1935;
+    private const int RtmpsPort = 1936;
 
     public static LiveStreams AddLiveStreams(
         this IDistributedApplicationBuilder builder,
@@ -25,10 +26,10 @@ internal static class LiveStreamResources
     {
         var api = builder.AddProject<Projects.Live_Api>("live-api").WithServiceEndpoint().WithIconName("Live");
         // azd publishes only HTTP, so inputs can only be pulled there.
-        var (ingestUrl, pullUrl) = builder.IsForAzure()
-            ? (ReferenceExpression.Empty, ReferenceExpression.Empty)
-            : UrlsOf(builder.AddIngest(api));
+        var ingest = builder.IsForAzure() ? null : builder.AddIngest(api);
+        var (ingestUrl, pullUrl) = ingest is null ? (ReferenceExpression.Empty, ReferenceExpression.Empty) : UrlsOf(ingest);
         LiveStreams live = new(api, ingestUrl, pullUrl, builder.AddSecret("stream-play-secret", minLength: 44));
+        ingest?.WithEnvironment("Ingest__Secret", live.PlaySecret).AddRtmps(api);
         api.WithIngest(live);
         configure(api);
         return live;
@@ -51,6 +52,31 @@ internal static class LiveStreamResources
             : builder.ExecutionContext.IsPublishMode ? ReferenceExpression.Create($"{builder.AddParameter("ingest-url")}")
             : pullUrl;
         return (ingestUrl, pullUrl);
+    }
+
+    /// <summary>Adds the TLS port to a run that has a certificate. Compose and the chart mount their own.</summary>
+    private static void AddRtmps(this IResourceBuilder<ProjectResource> ingest, IResourceBuilder<ProjectResource> api)
+    {
+        var builder = ingest.ApplicationBuilder;
+        var settings = builder.Configuration;
+        if (builder.ExecutionContext.IsPublishMode || settings["Rtmps:CertificateFile"] is not { Length: > 0 } certificate)
+        {
+            return;
+        }
+
+        var port = builder.FixedPort(settings.GetValue("Rtmps:Port", RtmpsPort));
+        ingest
+            .WithEndpoint(port: port, targetPort: port, scheme: "rtmps", name: "rtmps", env: "Rtmps__Port", isProxied: false)
+            .WithEndpoint("rtmps", rtmps => rtmps.TargetHost = ServerProcesses.Loopback)
+            .WithUrlForEndpoint("rtmps", url => (url.Url, url.DisplayText) = ($"{url.Url}/live", "Push streams here, with TLS"))
+            .WithEnvironment("Rtmps__CertificateFile", Path.GetFullPath(certificate))
+            .WithEnvironment("Rtmps__KeyFile", Path.GetFullPath(settings["Rtmps:KeyFile"] is { Length: > 0 } key ? key : certificate));
+        api.WithEnvironment(
+            "Push__RtmpsUrl",
+            settings["Push:RtmpsUrl"] is { Length: > 0 } known
+                ? ReferenceExpression.Create($"{known}")
+                : ReferenceExpression.Create($"{ingest.GetEndpoint("rtmps")}/live")
+        );
     }
 
     /// <summary>Adds the RTMP server. It has one replica, because nothing here balances its port.</summary>

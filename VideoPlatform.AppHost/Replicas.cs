@@ -89,7 +89,7 @@ internal static class Replicas
     public static IResourceBuilder<ContainerResource> WithUpstream(
         this IResourceBuilder<ContainerResource> gateway,
         string variable,
-        IReadOnlyList<IResourceBuilder<ProjectResource>> replicas
+        IReadOnlyList<IResourceBuilder<IResourceWithEndpoints>> replicas
     )
     {
         if (replicas.Count == 0)

@@ -39,6 +39,18 @@ count_workers() {
   export WORKERS_PER_MACHINE
 }
 
+# Derives what compose.yaml needs from the two switches of .env: RTMPS_PORT and MEDIAMTX_HOST.
+export_protocols() {
+  local host port
+  host=$(value PUBLIC_URL) port=$(value RTMPS_PORT) RTMPS_URL=$(value RTMPS_URL) MEDIAMTX_HOST=$(value MEDIAMTX_HOST)
+  host=${host#*://}
+  export RTMPS_URL MEDIAMTX_HOST RTMPS_CERTIFICATE='' MEDIAMTX_SERVICE='' MEDIAMTX_UPSTREAM='' SRT_URL=''
+  [[ -z $port ]] || export RTMPS_FOLDER=private/certificates RTMPS_CERTIFICATE=/certificates/tls.crt \
+    RTMPS_URL=${RTMPS_URL:-rtmps://${host%%[:/]*}:${port##*:}/live}
+  [[ -z $MEDIAMTX_HOST ]] || export MEDIAMTX_COUNT=1 MEDIAMTX_SERVICE=mediamtx MEDIAMTX_UPSTREAM='server mediamtx:8889 max_fails=0;' \
+    SRT_URL=srt://$MEDIAMTX_HOST:8890 HAS_WHIP=true
+}
+
 # is_replaced SERVICE: whether .env names another server instead of this bundled one.
 is_replaced() {
   case $1 in
@@ -96,6 +108,7 @@ is_ready() { # SERVICE CONTAINER
     migrations) [[ $(timeout 5 $ENGINE wait "$2") == 0 ]] ;;
     gateway) is_healthy ;;
     postgres | messaging | minio) $ENGINE exec "$2" true ;; # their clients retry
+    mediamtx) [[ $($ENGINE inspect --format '{{.State.Running}}' "$2") == true ]] ;; # its image has no shell
     processing-worker) get "$2" /ready > /dev/null && [[ $(get "$2" /health) == *'"status":"ok"'* ]] ;; # a degraded one takes no work
     *) get "$2" /ready > /dev/null ;;
   esac

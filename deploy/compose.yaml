@@ -53,6 +53,29 @@ services:
       MINIO_ROOT_PASSWORD: "${STORAGE_SECRET_KEY}"
       MINIO_API_STALE_UPLOADS_EXPIRY: "744h"
 
+  mediamtx:
+    <<: *any
+    image: docker.io/bluenviron/mediamtx:1.17.1
+    mem_limit: ${MEDIAMTX_MEMORY:-512m}
+    user: "1654:1654"
+    read_only: true
+    cap_drop: [ALL]
+    deploy:
+      replicas: ${MEDIAMTX_COUNT:-0}
+    ports: ["8890:8890/udp", "8189:8189/udp"]
+    environment:
+      MTX_AUTHHTTPADDRESS: "http://ingest:8080/mediamtx/authorize"
+      MTX_WEBRTCADDITIONALHOSTS: "${MEDIAMTX_HOST}"
+      MTX_AUTHMETHOD: "http"
+      MTX_API: "true"
+      MTX_AUTHHTTPEXCLUDE_0_ACTION: "pprof"
+      MTX_RTSP: "false"
+      MTX_HLS: "false"
+      MTX_PATHDEFAULTS_OVERRIDEPUBLISHER: "false"
+      MTX_WEBRTCIPSFROMINTERFACES: "false"
+      MTX_LOGLEVEL: "warn"
+      MTX_WRITEQUEUESIZE: "4096"
+
   gateway:
     <<: *service
     image: ${IMAGES:-localhost/videoplatform}/gateway:${VERSION:-latest}
@@ -70,6 +93,7 @@ services:
       LIVE_API: "server live-api:8080 max_fails=0; "
       STORAGE_METADATA: "server storage-metadata:8080 max_fails=0; "
       WEB: "server web:8080 max_fails=0; "
+      MEDIAMTX: "${MEDIAMTX_UPSTREAM}"
       GATEWAY_CACHE: "segments"
       GATEWAY_RATE: "200"
       GATEWAY_BURST: "2000"
@@ -171,7 +195,10 @@ services:
       ConnectionStrings__storage: "Endpoint=${STORAGE_URL:-http://minio:9000};AccessKey=${STORAGE_ACCESS_KEY};SecretKey=${STORAGE_SECRET_KEY};${STORAGE_CONNECTION}"
       Accounts__Secret: "${ACCOUNT_SECRET}"
       Accounts__Registration: "${REGISTRATION:-open}"
+      Push__SrtUrl: "${SRT_URL}"
+      Push__HasWhip: "${HAS_WHIP:-false}"
       Gateway__Networks: "${GATEWAY_NETWORKS}"
+      Push__RtmpsUrl: "${RTMPS_URL}"
 
   ingest:
     <<: *service
@@ -181,15 +208,21 @@ services:
       dockerfile: ../../deploy/Dockerfile
       args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Live.Ingest"]
     mem_limit: ${INGEST_MEMORY:-512m}
-    ports: ["${INGEST_PORT:-1935}:1935"]
-    volumes: ["ingest-tmp:/tmp"]
+    ports: ["${INGEST_PORT:-1935}:1935", "${RTMPS_PORT:-127.0.0.1:}:1936"]
+    volumes: ["ingest-tmp:/tmp", "./${RTMPS_FOLDER:-authorities}:/certificates:ro", "./authorities:/authorities:ro"]
     environment:
       OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
       ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
       HTTP_PORTS: "8080"
       LIVE_API: "live-api:8080"
       RTMP_PORT: "1935"
+      Ingest__Secret: "${STREAM_PLAY_SECRET}"
+      MediaMtx__Host: "${MEDIAMTX_SERVICE}"
+      MediaMtx__RtmpPort: "1935"
+      MediaMtx__ApiPort: "9997"
       Gateway__Networks: "${GATEWAY_NETWORKS}"
+      Rtmps__CertificateFile: "${RTMPS_CERTIFICATE}"
+      Rtmps__KeyFile: "/certificates/tls.key"
 
   storage-metadata:
     <<: *service

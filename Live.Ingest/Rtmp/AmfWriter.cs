@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Live.Ingest.Rtmp;
 
-/// <summary>Writes the AMF 0 values of the server's responses: null, doubles, short strings and dictionaries of them.</summary>
+/// <summary>Writes the AMF 0 values of commands: null, doubles, short strings, and dictionaries and lists of them.</summary>
 internal static class AmfWriter
 {
     public static byte[] Write(params ReadOnlySpan<object?> values)
@@ -41,6 +41,12 @@ internal static class AmfWriter
                 }
 
                 output.Write<byte>([0, 0, (byte)AmfMarker.ObjectEnd]);
+                break;
+            case List<object?> items:
+                output.Write([(byte)AmfMarker.StrictArray]);
+                BinaryPrimitives.WriteInt32BigEndian(output.GetSpan(sizeof(int)), items.Count);
+                output.Advance(sizeof(int));
+                items.ForEach(item => WriteValue(output, item));
                 break;
             default:
                 throw new ArgumentException($"{value.GetType()} cannot be written as AMF.", nameof(value));

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 
 namespace Live.Ingest.Rtmp;
 
-/// <summary>The server's side of the handshake (5.2): each side sends a packet of random bytes and echoes the other's.</summary>
+/// <summary>The handshake (5.2): each side sends a packet of random bytes and echoes the other's.</summary>
 internal static class RtmpHandshake
 {
     private const byte Version = 3;
@@ -30,5 +30,21 @@ internal static class RtmpHandshake
 
         // The echo is not compared: a client can send a digest instead.
         await input.ReadExactlyAsync(response.AsMemory(0, PacketBytes), ct);
+    }
+
+    /// <summary>The client's side.</summary>
+    public static async Task OfferAsync(Stream server, CancellationToken ct)
+    {
+        byte[] packet = [Version, .. new byte[ZeroBytes], .. RandomNumberGenerator.GetBytes(PacketBytes - ZeroBytes)];
+        await server.WriteAsync(packet, ct);
+        await server.ReadExactlyAsync(packet.AsMemory(0, 1), ct);
+        if (packet[0] != Version)
+        {
+            throw new InvalidDataException("The server does not speak plain RTMP.");
+        }
+
+        await server.ReadExactlyAsync(packet.AsMemory(1), ct);
+        await server.WriteAsync(packet.AsMemory(1), ct);
+        await server.ReadExactlyAsync(packet.AsMemory(1), ct);
     }
 }

@@ -14,11 +14,13 @@ internal static class ServerMessages
     private const byte DynamicLimit = 2;
     private const uint WindowBytes = 5_000_000;
 
+    public static RtmpMessage ChunkSize { get; } = Control(RtmpType.SetChunkSize, BytesOf(RtmpWriter.ChunkBytes));
+
     public static RtmpMessage[] Settings { get; } =
     [
         Control(RtmpType.WindowSize, BytesOf(WindowBytes)),
         Control(RtmpType.PeerBandwidth, [.. BytesOf(WindowBytes), DynamicLimit]),
-        Control(RtmpType.SetChunkSize, BytesOf(RtmpWriter.ChunkBytes)),
+        ChunkSize,
     ];
 
     public static RtmpMessage Ping { get; } = Event(PingRequest, 0);

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Live.Ingest.Relay;
+using Live.Ingest.Restreaming;
 using Live.Ingest.Rtmp;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
@@ -10,6 +11,7 @@ namespace Live.Ingest.Sessions;
 internal sealed partial class RtmpConnectionHandler(
     StreamRelay relay,
     LiveApiCallbacks api,
+    Restreamer restreamer,
     IOptions<IngestOptions> options,
     IHostApplicationLifetime lifetime,
     TimeProvider time,
@@ -22,14 +24,15 @@ internal sealed partial class RtmpConnectionHandler(
     private int _connections;
     private long _lastWarningMinute;
 
-    public override async Task OnConnectedAsync(ConnectionContext connection)
+    /// <summary>Precedes TLS, so that handshakes count too.</summary>
+    public async Task LimitAsync(ConnectionContext connection, ConnectionDelegate next)
     {
         try
         {
             // Kestrel's own limit would also refuse health checks.
             if (Interlocked.Increment(ref _connections) <= options.Value.MaxConnections)
             {
-                await ServeAsync(connection);
+                await next(connection);
                 return;
             }
 
@@ -45,7 +48,7 @@ internal sealed partial class RtmpConnectionHandler(
         }
     }
 
-    private async Task ServeAsync(ConnectionContext connection)
+    public override async Task OnConnectedAsync(ConnectionContext connection)
     {
         string? fault = null;
         RtmpWriter writer = new(RtmpCommand.MaxBytes)
@@ -58,7 +61,7 @@ internal sealed partial class RtmpConnectionHandler(
         };
         using SessionDeadline deadline = new(writer, options.Value, time);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(deadline.Expired, lifetime.ApplicationStopping);
-        RtmpSession session = new(connection, writer, deadline, relay, api, options.Value);
+        RtmpSession session = new(connection, writer, deadline, relay, api, restreamer, options.Value);
         var writing = writer.RunAsync(connection.Transport.Output, connection.ConnectionClosed);
         var checking = CheckAsync();
         try

@@ -1,4 +1,5 @@
 using Live.Ingest.Relay;
+using Live.Ingest.Restreaming;
 using Live.Ingest.Rtmp;
 using Microsoft.AspNetCore.Connections;
 
@@ -14,6 +15,7 @@ internal sealed class RtmpSession(
     SessionDeadline deadline,
     StreamRelay relay,
     LiveApiCallbacks api,
+    Restreamer restreamer,
     IngestOptions options
 )
 {
@@ -21,6 +23,7 @@ internal sealed class RtmpSession(
     private bool _isConnected;
     private StreamClaim? _admitted;
     private RelayedStream? _published;
+    private RestreamedBroadcast? _restreamed;
     private long _receivedBytes;
     private long _acknowledgedBytes;
     private long _windowBytes = long.MaxValue;
@@ -62,6 +65,11 @@ internal sealed class RtmpSession(
             (_admitted, _published, _reader.MaxMessageBytes) = (null, null, RtmpCommand.MaxBytes);
             relay.Leave(claim.Name, writer);
             await api.ReportDoneAsync(claim);
+        }
+
+        if (Interlocked.Exchange(ref _restreamed, null) is { } restreamed)
+        {
+            await restreamed.DisposeAsync();
         }
     }
 
@@ -142,6 +150,7 @@ internal sealed class RtmpSession(
         }
 
         _published = await relay.PublishAsync(claim.Name, writer, waiting.Token);
+        _restreamed = _published is null ? null : restreamer.Start(claim.Name);
         _reader.MaxMessageBytes = (int)options.MaxMessageBytes;
         deadline.ExpectMedia();
         writer.Send(_published is null ? ServerMessages.AlreadyPublished : ServerMessages.PublishStarted);
@@ -172,6 +181,7 @@ internal sealed class RtmpSession(
     private void Forward(RtmpMessage message)
     {
         _published?.Forward(message);
+        _restreamed?.Forward(message);
         if (_published is not null && message.Type is RtmpType.Audio or RtmpType.Video)
         {
             deadline.ExpectMedia();

@@ -21,6 +21,7 @@ internal static class RunMode
         if (builder.ExecutionContext.IsRunMode)
         {
             PinnedPrograms.Use(builder.Repository, PinnedPrograms.Platform);
+            PinnedPrograms.Use(builder.Repository, MediaMtxServer.Name);
             if (builder.Configuration[ServerProcesses.ContainersSetting] is null && builder.HasStoreData)
             {
                 Console.WriteLine($"Using the stores in {StateFolder.Of(builder)}. If your data are in containers, add --containers.");

@@ -44,6 +44,9 @@ internal static class RunOptions
                 case "--minimal":
                     settings.Add($"--{Replicas.MinimalSetting}=true");
                     break;
+                case "--mediamtx":
+                    settings.Add($"--{MediaMtxServer.Setting}=true");
+                    break;
                 case "--containers":
                     settings.Add($"--{ServerProcesses.ContainersSetting}=true");
                     break;
@@ -84,7 +87,7 @@ internal static class RunOptions
     private static List<string> FromFormerNames(string[] args)
     {
         // The configuration would take the argument after a flag for its value.
-        string[] settings = [.. args.Where(arg => arg is not ("--ephemeral" or "--containers" or "--minimal"))];
+        string[] settings = [.. args.Where(arg => arg is not ("--ephemeral" or "--containers" or "--minimal" or "--mediamtx"))];
         var given = new ConfigurationBuilder().AddEnvironmentVariables().AddCommandLine(settings).Build();
         string[] Option(string name, string option) => given[name] is { Length: > 0 } value ? [option, value] : [];
         return

@@ -47,7 +47,7 @@ internal static class ServerProcesses
         where T : ContainerResource
     {
         var app = server.ApplicationBuilder;
-        var isStore = script != "nginx";
+        var isStore = script is not ("nginx" or MediaMtxServer.Name);
         if (!app.RunsProcesses() && (isStore || !app.HasOwnNginx()))
         {
             return server;

@@ -36,7 +36,18 @@ internal sealed partial class ComposeFile(JsonNode manifest)
             "Transcription__ApiKey: \"${TRANSCRIPTION_API_KEY}\"",
         ],
         ["upload-api"] = ["Mail__Password: \"${MAIL_PASSWORD}\""],
+        ["live-api"] = ["Push__RtmpsUrl: \"${RTMPS_URL}\""],
+        ["ingest"] = ["Rtmps__CertificateFile: \"${RTMPS_CERTIFICATE}\"", "Rtmps__KeyFile: \"/certificates/tls.key\""],
         ["web"] = ["Oidc__ClientSecret: \"${OIDC_CLIENT_SECRET}\""],
+    };
+
+    /// <summary>The manifest has MediaMTX, but it runs only if .env has MEDIAMTX_HOST. deploy/compose then sets these.</summary>
+    private static readonly Dictionary<string, string> _ofMediaMtx = new(StringComparer.Ordinal)
+    {
+        ["MEDIAMTX"] = "${MEDIAMTX_UPSTREAM}",
+        ["MediaMtx__Host"] = "${MEDIAMTX_SERVICE}",
+        ["Push__SrtUrl"] = "${SRT_URL}",
+        ["Push__HasWhip"] = "${HAS_WHIP:-false}",
     };
 
     /// <summary>The gateway's image also listens with TLS. Its plain port, where passwords could be read, is not published.</summary>
@@ -101,7 +112,20 @@ internal sealed partial class ComposeFile(JsonNode manifest)
                 Line($"  replicas: ${{{Variable(name)}_REPLICAS:-1}}"); // a port of the server can have only one container
             }
 
-            if (resource["build"] is null)
+            if (name == "ingest")
+            {
+                ports.Add("${RTMPS_PORT:-127.0.0.1:}:1936"); // without RTMPS, any free port of loopback: Compose has no optional ones
+            }
+
+            if (name == "mediamtx")
+            {
+                Line("user: \"1654:1654\"");
+                Line("read_only: true");
+                Line("cap_drop: [ALL]");
+                Line("deploy:");
+                Line("  replicas: ${MEDIAMTX_COUNT:-0}");
+            }
+            else if (resource["build"] is null)
             {
                 Line("deploy:");
                 Line($"  replicas: ${{{Variable(name)}_COUNT:-1}}"); // deploy/compose sets 0 if .env names another server
@@ -137,6 +161,9 @@ internal sealed partial class ComposeFile(JsonNode manifest)
             # POSTGRES_ACCOUNT='Username=...;Password=...'
             # MESSAGING_CONNECTION='amqps://USER:PASSWORD@HOST/VHOST'
             # STORAGE_CONNECTION='Endpoint=https://...;Region=...;Bucket=...;AccessKey=...;SecretKey=...'
+            # For RTMPS, and for SRT, WHIP and broadcasts from a browser (docs/protocols.md):
+            # RTMPS_PORT=1936
+            # MEDIAMTX_HOST=video.example.com
             HTTPS_PORT=443
             HTTP_PORT=80
             # With one worker of one slot, no video is processed during a live stream.
@@ -146,7 +173,7 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         );
         foreach (var (name, resource) in _resources)
         {
-            if (resource!["type"]!.GetValue<string>() == "parameter.v0")
+            if (resource!["type"]!.GetValue<string>() == "parameter.v0" && name != "mediamtx-host")
             {
                 text.Append(
                     CultureInfo.InvariantCulture,
@@ -204,9 +231,9 @@ internal sealed partial class ComposeFile(JsonNode manifest)
                 .Select(binding => binding.Value!)
                 .Where(binding => binding["external"] is not null || binding["port"] is not null)
                 .Select(binding =>
-                    binding["external"] is null
-                        ? $"127.0.0.1:${{{Variable(name)}_PORT:-{binding["port"]}}}:{binding["targetPort"]}"
-                        : $"${{{Variable(name)}_PORT:-{binding["targetPort"]}}}:{binding["targetPort"]}"
+                    $"{binding["protocol"]}" == "udp" ? $"{binding["targetPort"]}:{binding["targetPort"]}/udp"
+                    : binding["external"] is null ? $"127.0.0.1:${{{Variable(name)}_PORT:-{binding["port"]}}}:{binding["targetPort"]}"
+                    : $"${{{Variable(name)}_PORT:-{binding["targetPort"]}}}:{binding["targetPort"]}"
                 );
 
     private static List<string> VolumesOf(string name, JsonNode resource, HashSet<string> volumes)
@@ -225,7 +252,8 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         [
             .. mounts.Select(mount => $"{mount.Volume}:{mount.Target}"),
             .. name == "gateway" ? (string[])["./private/certificates:/certificates:ro"] : [],
-            .. $"{resource["env"]}".Contains("ConnectionStrings__", StringComparison.Ordinal)
+            .. name == "ingest" ? (string[])["./${RTMPS_FOLDER:-authorities}:/certificates:ro"] : [], // the key, only if it is needed
+            .. name == "ingest" || $"{resource["env"]}".Contains("ConnectionStrings__", StringComparison.Ordinal)
                 ? (string[])["./authorities:/authorities:ro"]
                 : [],
         ];
@@ -249,7 +277,8 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         Line("environment:");
         foreach (var (variable, value) in environment)
         {
-            Line($"  {variable}: {Quote(Replaceable(variable, Resolve(value!.GetValue<string>())))}");
+            var text = _ofMediaMtx.GetValueOrDefault(variable) ?? Replaceable(variable, Resolve(value!.GetValue<string>()));
+            Line($"  {variable}: {Quote(text)}");
             if (variable == "ConnectionStrings__messaging")
             {
                 Line("  ConnectionStrings__external_messaging: \"${MESSAGING_CONNECTION}\"");

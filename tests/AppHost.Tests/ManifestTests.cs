@@ -34,7 +34,10 @@ public sealed class ManifestTests
     {
         var folder = Directory.CreateTempSubdirectory("manifest-");
         var file = Path.Combine(folder.FullName, "aspire-manifest.json");
-        using var publish = Process.Start("dotnet", ["exec", AppHostProcess.Program, "--publisher", "manifest", "--output-path", file]);
+        using var publish = Process.Start(
+            "dotnet",
+            ["exec", AppHostProcess.Program, "--mediamtx", "--publisher", "manifest", "--output-path", file]
+        );
         await publish.WaitForExitAsync(Ct);
         Assert.Equal(0, publish.ExitCode);
         // As if it lay in a folder of the repository.

@@ -112,6 +112,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
             },
             .. lane is Lane.Thorough or Lane.Browser ? [] : Without("BrowserSmoke"),
             .. TestPrograms.HasHelm ? [] : Without("Helm"),
+            .. TestPrograms.HasMediaMtx ? [] : Without("MediaMtx"),
         ];
         string[] command = ["dotnet", "exec", Repository.ProgramOf(assembly.Name), "-noColor", "-noLogo", "-preEnumerateTheories"];
         ProcessStartInfo start = new("nice", ["-n", assembly.InBackground ? "19" : "0", .. command, "-xml", xml, .. selection])

@@ -71,6 +71,11 @@ if (!TestPrograms.HasHelm)
     Console.WriteLine("The Helm chart is not tested. Installing helm needs micromamba.");
 }
 
+if (!TestPrograms.HasMediaMtx)
+{
+    Console.WriteLine("SRT and WHIP pushes are not tested. Installing MediaMTX needs micromamba.");
+}
+
 // Ctrl-C reaches the running assemblies too. No further assembly is started.
 using CancellationTokenSource stop = new();
 void Stop(PosixSignalContext signal)

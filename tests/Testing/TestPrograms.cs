@@ -19,6 +19,9 @@ public static class TestPrograms
     /// <summary>Debian has no package of helm, so there is only the pinned one.</summary>
     public static bool HasHelm => !PinnedPrograms.PrefersDistribution && PinnedPrograms.PrefixOf(Repository.Root, "helm") is not null;
 
+    public static bool HasMediaMtx =>
+        !PinnedPrograms.PrefersDistribution && PinnedPrograms.PrefixOf(Repository.Root, "mediamtx") is not null;
+
     [ModuleInitializer]
     [SuppressMessage("Usage", "CA2255", Justification = "Every test assembly loads this one to order its tests.")]
     internal static void PutOnPath()

@@ -38,6 +38,7 @@ read_hosts() {
   done
 }
 
+export MEDIAMTX=${MEDIAMTX:-server 127.0.0.1 down;} # it is optional
 read_rate
 read_proxies
 read_hosts

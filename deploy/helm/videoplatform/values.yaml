@@ -11,6 +11,18 @@ images:
 publicUrl: http://localhost:8080
 ingestUrl: rtmp://localhost:1935/live
 
+# RTMPS on port 1936 of the ingest's Service, if tlsSecret names a Secret of type kubernetes.io/tls. See docs/protocols.md.
+rtmps:
+  tlsSecret: ""
+  url: rtmps://localhost:1936/live
+
+# SRT, WHIP and broadcasts from a browser, if host is the name or IPv4 address at which clients reach the Service NAME-mediamtx-udp.
+mediamtx:
+  host: ""
+  server:
+    image: docker.io/bluenviron/mediamtx:1.17.1
+    service: { type: LoadBalancer }
+
 adminEmail: admin@localhost
 registration: invite
 

@@ -10,7 +10,7 @@ public sealed class ChartManifestTests
     /// <summary>Aspire repeats the parts of each reference in variables that no service reads.</summary>
     private const string Unread = "^((VIDEODB|STORAGEDB|MESSAGING)_[A-Z]+|STORAGE_METADATA_HTTP)$";
 
-    private static readonly string[] _onlyInPods = ["HOME", "Metrics__Port", "Ingest__AdvertisedHost", "Ingest__Secret"];
+    private static readonly string[] _onlyInPods = ["HOME", "Metrics__Port", "Ingest__AdvertisedHost"];
 
     /// <summary>The parameters that are values of the chart, with their defaults. All others are keys of its Secret.</summary>
     private static readonly Dictionary<string, string> _values = new(StringComparer.Ordinal)
@@ -18,6 +18,7 @@ public sealed class ChartManifestTests
         ["admin-email"] = "admin@localhost",
         ["gateway-networks"] = "10.0.0.0/8,100.64.0.0/10,172.16.0.0/12,192.168.0.0/16,fc00::/7",
         ["ingest-url"] = "rtmp://localhost:1935/live",
+        ["mediamtx-host"] = "push.example.com",
         ["public-url"] = "http://localhost:8080",
         ["registration"] = "invite",
     };
@@ -27,7 +28,7 @@ public sealed class ChartManifestTests
     [Fact]
     public async Task The_chart_runs_the_containers_of_the_manifest_with_their_images_variables_ports_and_volumes()
     {
-        var chart = await RenderedChart.RenderAsync("--set chunkStore.enabled=true");
+        var chart = await RenderedChart.RenderAsync("--set chunkStore.enabled=true,mediamtx.host=push.example.com");
         var compose = RenderedChart.Parse(new ComposeFile(_manifest).Render())!["services"]!.AsObject(); // it names the built images
         var components = compose.ToLookup(service => Replace(service.Key, @"-\d$", ""), service => service.Key, StringComparer.Ordinal);
         Assert.Equivalent(components.Select(names => names.Key).Append("preflight"), chart.Pods.Keys, strict: true);
@@ -58,6 +59,7 @@ public sealed class ChartManifestTests
     private static string InManifestTerms(string value)
     {
         value = Replace(Replace(value, "<POD_INDEX>", "1"), @"\.video-storage-node", "");
+        value = Replace(value, "ingest-http", "ingest");
         return Replace(Replace(value, "streaming-pods", "streaming-api"), @"^(server .*?; )\1+$", "$1");
     }
 

@@ -59,7 +59,15 @@ public sealed class ChartTests
         Assert.Null(chart.Find("Deployment", "video-processing-worker")["spec"]!["replicas"]); // the autoscaler's
         Assert.Equal("video.example.com", $"{chart.Find("Ingress", "video")["spec"]!["rules"]![0]!["host"]}");
         Assert.Contains("Gateway__TrustedProxies", chart.EnvironmentOf("gateway"));
-        Assert.Equal("1935", $"{Assert.Single(chart.Find("Service", "video-ingest")["spec"]!["ports"]!.AsArray())!["port"]}");
+        Assert.Equal(
+            ["1935", "1936", "8189", "8890"],
+            chart
+                .Objects.Where(each => $"{each["spec"]?["type"]}" == "LoadBalancer")
+                .SelectMany(service => service["spec"]!["ports"]!.AsArray().Select(port => $"{port!["port"]}"))
+                .Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(["ingest"], chart.Pods.Keys.Where(each => $"{chart.Pods[each]}".Contains("secretName", StringComparison.Ordinal)));
+        Assert.DoesNotContain("Uploads__MaxBytes", chart.EnvironmentOf("mediamtx"));
         var rules = Parse(await File.ReadAllTextAsync(Repository.PathOf("deploy/alerts/rules.yaml"), Ct));
         Assert.True($"{rules}" == $"{chart.Find("PrometheusRule", "video")["spec"]}", $"Run: cp deploy/alerts/rules.yaml {Folder}/files");
     }
@@ -77,7 +85,7 @@ public sealed class ChartTests
     public async Task Connection_strings_replace_the_bundled_stores(string options, int secrets)
     {
         var chart = await RenderAsync(options);
-        Assert.DoesNotMatch("StatefulSet|video-(postgres|messaging|minio|storage)", string.Concat(chart.Objects));
+        Assert.DoesNotMatch("StatefulSet|video-(postgres|messaging|minio|storage|mediamtx)", string.Concat(chart.Objects));
         Assert.Equal(secrets, chart.Objects.Count(each => $"{each["kind"]}" == "Secret"));
         var service = chart.EnvironmentOf("live-api");
         Assert.StartsWith("<POSTGRES_SERVER>;Username=live_api;", service["ConnectionStrings__videodb"], StringComparison.Ordinal);

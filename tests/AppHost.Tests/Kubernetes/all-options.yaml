@@ -3,6 +3,8 @@ publicUrl: https://video.example.com
 images: { pullSecrets: [registry] }
 ingress: { enabled: true, className: public, tlsSecret: certificate, annotations: { example.com/body-size: "0" } }
 chunkStore: { enabled: true }
+rtmps: { tlsSecret: certificate, url: "rtmps://video.example.com:1936/live" }
+mediamtx: { host: push.example.com }
 autoscaling: { enabled: true }
 monitoring: { enabled: true, labels: { release: prometheus } }
 backup: { bucket: s3://backups/video }

@@ -29,7 +29,7 @@ internal sealed class IngestHost : IAsyncDisposable
     /// <summary>Can delay or change the response to a callback.</summary>
     public Func<HttpContext, Task> BeforeResponse { get; set; } = _ => Task.CompletedTask;
 
-    /// <param name="settings">Of the section Ingest, as NAME=VALUE. Timeouts that are not set do not expire during a test.</param>
+    /// <param name="settings">NAME=VALUE of the section Ingest, or arguments. Timeouts that are not set do not expire.</param>
     public static async Task<IngestHost> StartAsync(params string[] settings)
     {
         IngestHost host = new();
@@ -49,7 +49,7 @@ internal sealed class IngestHost : IAsyncDisposable
             "--Logging:LogLevel:Default=Trace",
             "--Logging:Console:LogLevel:Default=None",
             .. "Start Callback Idle Ping".Split(' ').Select(name => $"--Ingest:{name}TimeoutSeconds=3600"),
-            .. settings.Select(setting => $"--Ingest:{setting}"),
+            .. settings.Select(setting => setting.StartsWith('-') ? setting : $"--Ingest:{setting}"),
         ]);
 
     public string UrlOf(string path = Path) => $"rtmp://127.0.0.1:{Port}/live/{path}";
@@ -90,6 +90,12 @@ internal sealed class IngestHost : IAsyncDisposable
 
     private async Task RespondAsync(HttpContext context)
     {
+        if (context.Request.HasJsonContentType())
+        {
+            await context.Response.WriteAsync("[]", context.RequestAborted); // no restream targets
+            return;
+        }
+
         var form = await context.Request.ReadFormAsync(context.RequestAborted);
         var fields = form.Select(field => $"{field.Key}={field.Value}");
         Callbacks.Enqueue($"{context.Request.Path}{context.Request.QueryString} {string.Join(' ', fields)}");

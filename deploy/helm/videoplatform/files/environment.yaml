@@ -59,6 +59,9 @@ gateway:
   {{- end }}
   STREAMING_API: "server {{ $r }}-streaming-pods:8080 max_fails=0; "
   STORAGE_METADATA: "server {{ if $chunks }}{{ $r }}-storage-metadata:8080 max_fails=0{{ else }}127.0.0.1 down{{ end }}; "
+  {{- if .Values.mediamtx.host }}
+  MEDIAMTX: "server {{ $r }}-mediamtx:8889 max_fails=0; "
+  {{- end }}
   GATEWAY_CACHE: segments
   GATEWAY_RATE: 200
   GATEWAY_BURST: 2000
@@ -96,6 +99,13 @@ upload-api:
 live-api:
   <<: [*service, *messaging, *storage, *accounts, *ingest]
   ConnectionStrings__videodb: {{ $server }};Username=live_api;Password=$(LIVE_API_DATABASE_PASSWORD);Database=videodb
+  {{- if .Values.rtmps.tlsSecret }}
+  Push__RtmpsUrl: {{ quote .Values.rtmps.url }}
+  {{- end }}
+  {{- with .Values.mediamtx.host }}
+  Push__SrtUrl: srt://{{ . }}:8890
+  Push__HasWhip: true
+  {{- end }}
 
 ingest:
   <<: *service
@@ -103,6 +113,28 @@ ingest:
   RTMP_PORT: 1935
   Ingest__AdvertisedHost: $(POD_IP)
   Ingest__Secret: $(STREAM_PLAY_SECRET)
+  {{- if .Values.rtmps.tlsSecret }}
+  Rtmps__CertificateFile: /certificates/tls.crt
+  Rtmps__KeyFile: /certificates/tls.key
+  {{- end }}
+  {{- if .Values.mediamtx.host }}
+  MediaMtx__Host: {{ $r }}-mediamtx
+  MediaMtx__RtmpPort: 1935
+  MediaMtx__ApiPort: 9997
+  {{- end }}
+
+mediamtx:
+  MTX_AUTHHTTPADDRESS: http://{{ $r }}-ingest-http:8080/mediamtx/authorize
+  MTX_WEBRTCADDITIONALHOSTS: {{ quote .Values.mediamtx.host }}
+  MTX_AUTHMETHOD: http
+  MTX_API: true
+  MTX_AUTHHTTPEXCLUDE_0_ACTION: pprof
+  MTX_RTSP: false
+  MTX_HLS: false
+  MTX_PATHDEFAULTS_OVERRIDEPUBLISHER: false
+  MTX_WEBRTCIPSFROMINTERFACES: false
+  MTX_LOGLEVEL: warn
+  MTX_WRITEQUEUESIZE: 4096
 
 processing-worker:
   <<: [*service, *messaging, *storage, *ingest]

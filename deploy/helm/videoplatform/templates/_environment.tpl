@@ -15,7 +15,7 @@ Sets the component's givenSecrets, so that a changed one replaces the pods that 
 {{- $values := .root.Values }}
 {{- $variables := get (tpl (.root.Files.Get "files/environment.yaml") .root | fromYaml) .name }}
 {{- if $values.authorities }}{{ $_ := set $variables "SSL_CERT_DIR" "/etc/ssl/certs:/authorities" }}{{ end }}
-{{- range list (ternary dict $values.settings (hasKey $values.stores .name)) .settings }}
+{{- range list (ternary dict $values.settings (or (hasKey $values.stores .name) (eq .name "mediamtx"))) .settings }}
 {{- range $name, $value := . }}{{ $_ := set $variables $name $value }}{{ end }}
 {{- end }}
 {{- $fields := dict "POD_IP" "status.podIP" "POD_INDEX" "metadata.labels['apps.kubernetes.io/pod-index']" }}

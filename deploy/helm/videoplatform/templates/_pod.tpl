@@ -62,6 +62,9 @@ spec:
     {{- with .claim }}
     - { name: data, persistentVolumeClaim: { claimName: {{ quote . }} } }
     {{- end }}
+    {{- with .tlsSecret }}
+    - { name: certificates, secret: { secretName: {{ quote . }} } }
+    {{- end }}
     {{- with $values.authorities }}
     - { name: authorities, configMap: { name: {{ quote . }} } }
     {{- end }}
@@ -80,6 +83,9 @@ spec:
         {{- end }}
         {{- with .data }}
         - { name: data, mountPath: {{ . }} }
+        {{- end }}
+        {{- if .tlsSecret }}
+        - { name: certificates, mountPath: /certificates }
         {{- end }}
         {{- if $values.authorities }}
         - { name: authorities, mountPath: /authorities }

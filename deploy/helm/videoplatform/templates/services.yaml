@@ -4,6 +4,7 @@
 {{- $isNode := eq $name "storage-node" }}
 {{- if $isNode }}{{ $_ := set . "data" "/data" }}{{ end }}
 {{- if eq $name "gateway" }}{{ $_ := set . "user" 33 }}{{ end }}
+{{- if eq $name "ingest" }}{{ $_ := set . "tlsSecret" $.Values.rtmps.tlsSecret }}{{ end }}
 {{- include "videoplatform.component" . }}
 ---
 apiVersion: apps/v1
@@ -34,6 +35,9 @@ spec:
             {{- if eq $name "ingest" }}
             - { name: rtmp, containerPort: 1935 }
             {{- end }}
+            {{- if .tlsSecret }}
+            - { name: rtmps, containerPort: 1936 }
+            {{- end }}
           {{- include "videoplatform.lifecycle" . | nindent 10 }}
 ---
 apiVersion: v1
@@ -58,6 +62,9 @@ spec:
       {{- with .service.nodePort }}
       nodePort: {{ . }}
       {{- end }}
+    {{- if .tlsSecret }}
+    - { name: rtmps, targetPort: rtmps, port: 1936 }
+    {{- end }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
