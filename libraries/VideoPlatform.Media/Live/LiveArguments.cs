@@ -107,7 +107,8 @@ internal static class LiveArguments
             : audio is not null ? $"-map 0:v:0 -map 0:a:0? {(keepsAudio ? "-c:a copy" : RecordedAudio)}".Split(' ')
             : [.. _silence, "-map", "0:v:0", "-map", "1:a:0", .. _audio, "-shortest"],
             .. (keepsVideo ? "-c:v copy" : "-c:v libx264 -threads 1 -preset veryfast -crf 18 -bf 0 -g 120 -pix_fmt yuv420p").Split(' '),
-            .. $"-muxdelay 0 -muxpreload 0 -output_ts_offset {offset:0.000000} -f mpegts {output}".Split(' '),
+            .. $"-muxdelay 0 -muxpreload 0 -output_ts_offset {offset:0.000000}".Split(' '),
+            .. $"-mpegts_flags +initial_discontinuity -f mpegts {output}".Split(' '), // packet counters restart
         ];
     }
 
