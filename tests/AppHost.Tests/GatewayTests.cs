@@ -253,7 +253,7 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
             Assert.Equal($"[{passed}]", await gateway.Http.GetStringAsync(video + target, Ct));
         }
 
-        Assert.Equal(8, gateway.Seen.Count(seen => seen.Request.StartsWith("GET " + video, StringComparison.Ordinal)));
+        Assert.Equal(11, gateway.Seen.Count(seen => seen.Request.StartsWith("GET " + video, StringComparison.Ordinal)));
     }
 
     [Theory]

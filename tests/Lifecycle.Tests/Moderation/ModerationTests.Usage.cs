@@ -35,6 +35,7 @@ public sealed partial class ModerationTests
         await SwapSweepsAsync(); // a later migration has given the table's name to a view
         await PlatformDatabase.Videos.MigrateAsync(_store.Database.Source, NullLoggerFactory.Instance, Ct);
         await SwapSweepsAsync();
+        await _store.ExecuteAsync("alter table video_usage add column exempt bigint not null default 0"); // also of a later one
         await CheckAsync(5000, 1200, 1000, 0);
         Assert.Equal($"{_owner.Id}", At(await SendAsync(_admin, "GET usage?limit=1"), "next"));
         Assert.Equal($"{_member.Id}", At(await SendAsync(_admin, $"GET usage?after={_owner.Id}"), "accounts.0.id"));
