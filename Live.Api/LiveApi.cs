@@ -5,6 +5,7 @@ using Live.Api.Ingest;
 using Live.Api.Monitoring;
 using Live.Api.OpenApi;
 using Live.Api.Orchestration;
+using Live.Api.Restreaming;
 using Live.Api.Streams;
 using VideoPlatform.Accounts;
 
@@ -31,6 +32,7 @@ public static class LiveApi
 
         // 3. Streams and their workflow, access to the RTMP server, health.
         builder.Services.AddStreams().AddOrchestration().AddIngest().AddHealth();
+        builder.Services.AddRestreams().AddValidatedOptions<PushOptions>(PushOptions.Section);
 
         var app = builder.Build();
         app.UseServiceDefaults();
@@ -39,6 +41,7 @@ public static class LiveApi
         // 4. Routes.
         app.MapStreams();
         app.MapIngest();
+        app.MapRestreams();
         app.MapHealth();
         new LiveDocument().Map(app);
         app.MapDefaultEndpoints();

@@ -19,11 +19,12 @@ internal static partial class PageHeaders
             (context, next) =>
             {
                 var isEmbedded = context.Request.Path.StartsWithSegments("/embed", StringComparison.Ordinal);
+                var captures = context.Request.Path.Value?.Split('/') is ["", "live" or "channels", _, ..] ? "self" : ""; // for "Go live"
                 context.Response.OnStarting(() =>
                 {
                     var headers = context.Response.Headers;
                     headers.ContentSecurityPolicy = Policy + (isEmbedded ? embedders : "'self'");
-                    headers["Permissions-Policy"] = "camera=(), microphone=(), geolocation=()";
+                    headers["Permissions-Policy"] = $"camera=({captures}), microphone=({captures}), geolocation=()";
                     if (HashedName().IsMatch(context.Request.Path.Value!) && context.Response.StatusCode == StatusCodes.Status200OK)
                     {
                         headers.CacheControl = "public, max-age=31536000, immutable";

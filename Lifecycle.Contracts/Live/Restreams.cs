@@ -15,8 +15,6 @@ public static class RestreamStatuses
 
     /// <summary>The last attempt failed. The ingest tries again until the broadcast ends.</summary>
     public const string Retrying = "retrying";
-
-    public const string Disabled = "disabled";
 }
 
 /// <summary>What an ingest reports about a broadcast's targets. Live.Api responds with the targets that it should have.</summary>

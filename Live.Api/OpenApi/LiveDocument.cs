@@ -26,7 +26,7 @@ internal sealed class LiveDocument() : ApiDocument("VideoPlatform: live streams"
 
     protected override string? SchemaName(string typeName) => LiveSchemas.Names.GetValueOrDefault(typeName);
 
-    protected override ParameterDoc PathParameter(string name) => new(name, "path", "The stream's id.");
+    protected override ParameterDoc PathParameter(string name) => new(name, "path", $"The {name[..^2]}'s id.");
 
     protected override void Derive(OperationDoc operation, RouteEndpoint route)
     {
@@ -41,9 +41,10 @@ internal sealed class LiveDocument() : ApiDocument("VideoPlatform: live streams"
             );
         }
 
-        if (route.Metadata.GetMetadata<RouteAccess>() is not null)
+        var needsAccount = route.Metadata.GetMetadata<Microsoft.AspNetCore.Authorization.IAuthorizeData>() is not null;
+        if (route.Metadata.GetMetadata<RouteAccess>() is not null || needsAccount)
         {
-            operation.Security = [null, SecuritySchemes.Bearer, SecuritySchemes.ApiKey];
+            operation.Security = [.. needsAccount ? [] : (string?[])[null], SecuritySchemes.Bearer, SecuritySchemes.ApiKey];
             operation.Fails(401, "Authentication is required.", Problems.Unauthorized.Title);
             operation.Fails(503, "Postgres is unavailable; try again after Retry-After seconds.", Problems.Unavailable.Title);
         }

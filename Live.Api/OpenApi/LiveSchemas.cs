@@ -46,6 +46,7 @@ internal static class LiveSchemas
         {
             ("Health", "status") => ["ok", "down"],
             (nameof(DependencyState), "state") => ["ok", "degraded", "down"],
+            (nameof(RestreamTarget), "status") => ["idle", "connecting", "live", "retrying", "disabled"],
             (_, "status") => StreamUpdateReader.Statuses,
             (_, "protocol") => IngestUrls.Protocols,
             _ => null,

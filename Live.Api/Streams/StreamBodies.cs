@@ -42,7 +42,8 @@ public sealed record IngestBody(
     string? PushUrl,
     string? Error,
     InputReport? Health,
-    string? LastSegmentAt
+    string? LastSegmentAt,
+    PushAddresses? PushUrls
 );
 
 /// <param name="LeftAt">Absent for the current step.</param>
@@ -94,7 +95,13 @@ public sealed record StreamBody(
 public sealed record StreamsBody(IReadOnlyList<StreamBody> Streams, string? Next);
 
 /// <summary>Shows streams to their owners.</summary>
-internal sealed class StreamBodies(StreamKeys keys, IngestUrls urls, IOptions<CdnOptions> cdn, TimeProvider time)
+internal sealed class StreamBodies(
+    StreamKeys keys,
+    IngestUrls urls,
+    IOptions<CdnOptions> cdn,
+    IOptions<PushOptions> push,
+    TimeProvider time
+)
 {
     /// <param name="steps"><see langword="null"/> in lists.</param>
     public StreamBody Of(StreamDetails stream, IReadOnlyList<StreamStep>? steps) =>
@@ -110,7 +117,14 @@ internal sealed class StreamBodies(StreamKeys keys, IngestUrls urls, IOptions<Cd
             Optional(stream.LiveAt),
             Optional(stream.EndedAt),
             stream.Metadata.Count == 0 ? null : stream.Metadata,
-            new(stream.IngestEndpoints, PushUrlOf(stream), stream.InputError, stream.Input, Optional(stream.PlayableUntil)),
+            new(
+                stream.IngestEndpoints,
+                PushUrlOf(stream),
+                stream.InputError,
+                stream.Input,
+                Optional(stream.PlayableUntil),
+                push.Value.AlternativesTo(PushUrlOf(stream))
+            ),
             PlaybackUrlOf(stream),
             stream.VideoId,
             stream.RecordingError,

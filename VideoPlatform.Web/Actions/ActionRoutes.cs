@@ -27,6 +27,7 @@ internal static class ActionRoutes
         own.MapAccountActions();
         own.MapCourseActions();
         own.MapUserActions();
+        own.MapRestreamActions();
         own.MapGet("/events", EventsAsync);
         app.MapGet("/oembed", OEmbed.AnswerAsync);
     }

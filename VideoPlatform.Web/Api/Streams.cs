@@ -46,6 +46,8 @@ public sealed record LiveIngest(
     DateTimeOffset? LastSegmentAt
 )
 {
+    public PushUrls? PushUrls { get; init; }
+
     /// <summary>Encoders want the server and the key apart.</summary>
     public (string Server, string Key)? Push => PushUrl?.LastIndexOf('/') is > 0 and var at ? (PushUrl[..at], PushUrl[(at + 1)..]) : null;
 }

@@ -85,7 +85,7 @@ public sealed class Platform : IAsyncLifetime
             Environment.SetEnvironmentVariable(name, value);
         }
 
-        _run = await AppHostRun.CreateAsync(["--Report:Off=false"], Configure, Ct);
+        _run = await AppHostRun.CreateAsync(["--Report:Off=false", $"--WithMediaMtx={TestPrograms.HasMediaMtx}"], Configure, Ct);
         await _run.StartAsync(Ct);
         using CancellationTokenSource within = new(_startWithin);
         Http = Application.CreateHttpClient("gateway", "http");

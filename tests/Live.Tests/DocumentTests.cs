@@ -131,12 +131,14 @@ public sealed class DocumentTests(LiveFixture live) : IClassFixture<LiveFixture>
         var told = ApiDocuments
             .RequestLine()
             .Matches(text)
-            .Select(line => $"{line.Groups["method"].Value} {line.Groups["path"].Value.Replace("{{streamId}}", "{streamId}")}")
+            .Select(line => $"{line.Groups["method"].Value} {line.Groups["path"].Value.Replace("{{", "{").Replace("}}", "}")}")
             .Distinct(StringComparer.Ordinal);
         Assert.Equal(
             ApiDocuments
                 .Operations(Document)
-                .Where(pair => !pair.Name.StartsWith("HEAD", StringComparison.Ordinal) && $"{pair.Operation["tags"]![0]}" == "Streams")
+                .Where(pair =>
+                    !pair.Name.StartsWith("HEAD", StringComparison.Ordinal) && $"{pair.Operation["tags"]![0]}" is "Streams" or "Restreams"
+                )
                 .Select(pair => pair.Name)
                 .Order(StringComparer.Ordinal),
             told.Order(StringComparer.Ordinal)

@@ -69,7 +69,10 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
         await SuspendAsync(ct);
         await ExecuteAsync(
             """
-            with silenced as (delete from webhooks where owner_id = $1), disconnected as (delete from identities where user_id = $1)
+            with silenced as (delete from webhooks where owner_id = $1), disconnected as (delete from identities where user_id = $1),
+                unrelayed as (
+                    delete from restream_targets where stream_id = any(array(select id from streams where owner_id = $1))
+                )
             update users set password_hash = '' where id = $1
             """,
             ct

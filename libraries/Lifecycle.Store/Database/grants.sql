@@ -18,6 +18,7 @@ grant select (video_id, kind, total_size) on upload_sessions to live_api;
 grant select, update (last_used_at) on api_keys to live_api;
 grant select, insert, update, delete on rate_buckets, streams, stream_steps, live_sessions, live_tracks, live_segments, live_recordings, outbox to live_api;
 grant select, update on workers to live_api;
+grant select, insert, update, delete on restream_targets to live_api;
 grant select on videos, jobs, tasks to live_api;
 
 -- The work: every video, and nobody's account.

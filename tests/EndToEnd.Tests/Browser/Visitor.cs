@@ -54,7 +54,17 @@ internal sealed class Visitor : IAsyncDisposable
             ?? throw new InvalidOperationException("Chromium is not on the PATH. Run: scripts/setup --tests --browser");
         var playwright = await Playwright.CreateAsync();
         var browser = await playwright.Chromium.LaunchAsync(
-            new() { ExecutablePath = chromium, Args = ["--autoplay-policy=no-user-gesture-required"] }
+            new()
+            {
+                ExecutablePath = chromium,
+                Args =
+                [
+                    "--autoplay-policy=no-user-gesture-required",
+                    "--use-fake-device-for-media-stream",
+                    "--use-fake-ui-for-media-stream",
+                    "--allow-loopback-in-peer-connection",
+                ],
+            }
         );
         var address = network is null ? platform.Http.BaseAddress!.ToString() : $"http://127.0.0.1:{network.Port}";
         var context = await browser.NewContextAsync(

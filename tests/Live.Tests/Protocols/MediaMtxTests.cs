@@ -21,7 +21,7 @@ public sealed class MediaMtxTests
         await AssertRefusedAsync(server, ingest, await server.PushWhipAsync("show", "wrong"));
 
         await using var push = await server.PushWhipAsync("show", IngestHost.Key);
-        await Pushes.AssertDecodesAsync(await TagsAsync(player), "h264", "opus");
+        await Pushes.AssertDecodesAsync(await Pushes.NextTagsAsync(player), "h264", "opus");
 
         var publisher = Assert.Single(await PublishersAsync(server));
         await using var second = await server.PushWhipAsync("show", IngestHost.Key);
@@ -56,7 +56,7 @@ public sealed class MediaMtxTests
 
         await using (await server.PushSrtAsync(clip, "show", IngestHost.Key))
         {
-            var tags = await TagsAsync(player);
+            var tags = await Pushes.NextTagsAsync(player);
             Assert.Equal([1, 1, 2], tags.Where(tag => tag.Type == RtmpType.Video).Take(3).Select(tag => (tag.Body.Span[0] >> 4) & 7));
             await Pushes.AssertDecodesAsync(tags, codec, "aac");
         }
@@ -72,7 +72,7 @@ public sealed class MediaMtxTests
         await using var first = await IngestHost.StartAsync(server.IngestSettings);
         using var player = await first.PlayAsync();
         await using var push = await server.PushWhipAsync("show", IngestHost.Key);
-        await TagsAsync(player);
+        await Pushes.NextTagsAsync(player);
         await first.Server.StopAsync(Ct);
 
         await using var next = await IngestHost.StartAsync([.. server.IngestSettings, "--MediaMtx:CheckSeconds=0.1"]);
@@ -89,17 +89,6 @@ public sealed class MediaMtxTests
         var call = Assert.Single(ingest.Callbacks.Distinct(), call => call.StartsWith("/ingest/publish", StringComparison.Ordinal));
         Assert.Contains("call=publish name=show key=wrong", call, StringComparison.Ordinal);
         Assert.Empty(await PublishersAsync(server));
-    }
-
-    private static async Task<List<RtmpMessage>> TagsAsync(RtmpClient player)
-    {
-        List<RtmpMessage> tags = [];
-        while (tags.Count(tag => tag.Type == RtmpType.Video) < 20)
-        {
-            tags.Add(await player.NextAsync(RtmpType.Audio, RtmpType.Video));
-        }
-
-        return tags;
     }
 
     private static Task DisconnectedAsync(MediaMtxHost server) =>

@@ -40,6 +40,17 @@ internal static class Pushes
     public static OwnProcess Loop(string clip, string output, string ffmpeg = "ffmpeg") =>
         new(new(ffmpeg, [.. "-v error -re -stream_loop 60 -i".Split(' '), clip, "-c", "copy", .. output.Split(' ')]));
 
+    public static async Task<List<RtmpMessage>> NextTagsAsync(Rtmp.RtmpClient player)
+    {
+        List<RtmpMessage> tags = [];
+        while (tags.Count(tag => tag.Type == RtmpType.Video) < 20)
+        {
+            tags.Add(await player.NextAsync(RtmpType.Audio, RtmpType.Video));
+        }
+
+        return tags;
+    }
+
     public static async Task AssertDecodesAsync(IEnumerable<RtmpMessage> tags, string video, string audio)
     {
         var bytes = tags.SelectMany<RtmpMessage, byte>(tag =>

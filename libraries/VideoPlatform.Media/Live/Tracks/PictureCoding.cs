@@ -3,7 +3,7 @@ using VideoPlatform.Media.Boxes;
 
 namespace VideoPlatform.Media.Live.Tracks;
 
-/// <summary>Describes a picture's codec, H.264, HEVC or AV1, and the parameter sets that a transport stream has before key frames.</summary>
+/// <summary>Describes a video codec, H.264, HEVC or AV1, and the parameter sets that a transport stream has before key frames.</summary>
 /// <param name="parameters">The parameter sets, each after a start code.</param>
 /// <param name="lengthBytes">Size of the length field before each unit, or 0 if units have start codes.</param>
 internal sealed class PictureCoding(bool isHevc, byte[] parameters, int lengthBytes)
