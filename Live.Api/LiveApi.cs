@@ -1,6 +1,7 @@
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Outbox;
 using Lifecycle.Store.Workers;
+using Live.Api.Channels;
 using Live.Api.Ingest;
 using Live.Api.Monitoring;
 using Live.Api.OpenApi;
@@ -32,14 +33,15 @@ public static class LiveApi
 
         // 3. Streams and their workflow, access to the RTMP server, health.
         builder.Services.AddStreams().AddOrchestration().AddIngest().AddHealth();
-        builder.Services.AddRestreams().AddValidatedOptions<PushOptions>(PushOptions.Section);
+        builder.Services.AddChannels().AddRestreams().AddValidatedOptions<PushOptions>(PushOptions.Section);
 
         var app = builder.Build();
         app.UseServiceDefaults();
-        app.UseAuthentication().UseRateLimits("/streams").UseAuthorization().UseViewerAccess();
+        app.UseAuthentication().UseRateLimits("/streams", ChannelRoutes.Path).UseAuthorization().UseViewerAccess();
 
         // 4. Routes.
         app.MapStreams();
+        app.MapChannels();
         app.MapIngest();
         app.MapRestreams();
         app.MapHealth();

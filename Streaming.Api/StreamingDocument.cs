@@ -7,7 +7,7 @@ public sealed class StreamingDocument() : ApiDocument("Playback", "1.0.0", JsonN
 {
     private static readonly Dictionary<string, string> _inPaths = new()
     {
-        ["id"] = "The id of a video or live stream.",
+        ["id"] = "The id of a video, a live stream or a channel.",
         ["videoId"] = "The video's id.",
         ["track"] = "As in the multivariant playlist.",
         ["segmentId"] = "As in a playlist.",

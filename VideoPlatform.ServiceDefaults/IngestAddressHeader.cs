@@ -5,6 +5,12 @@ using System.Text;
 
 namespace VideoPlatform.ServiceDefaults;
 
+/// <summary>The header in which Live.Api names the broadcast of a push to a channel. The ingest repeats it in later callbacks.</summary>
+public static class BroadcastHeader
+{
+    public const string Name = "Stream-Id";
+}
+
 /// <summary>
 /// The header in which an ingest tells Live.Api its address: <c>IP:PORT SIGNATURE</c>. Workers connect there, so a stream's key must not
 /// suffice to name one. Of the secrets <c>NEW|OLD</c>, the first signs and both are accepted.

@@ -1,4 +1,5 @@
 using Lifecycle.Store.Database;
+using Live.Api.Orchestration;
 
 namespace Live.Api.Ingest;
 
@@ -11,6 +12,8 @@ internal sealed partial class IngestAuthorization(
     PlayKeys playKeys,
     IngestPresence presence,
     PublisherWait wait,
+    ChannelBroadcasts broadcasts,
+    Orchestrator orchestrator,
     LifecycleDatabase database,
     IOptions<StreamOptions> options,
     ILogger<IngestAuthorization> logger
@@ -23,19 +26,19 @@ internal sealed partial class IngestAuthorization(
     /// </summary>
     public async Task<bool> MayPublishAsync(HttpRequest request, CancellationToken ct)
     {
-        if (await IngestCall.ReadAsync(request, "publish", keys.Matches, ct) is not { StreamId: var streamId } call)
+        if (await IngestCall.ReadAsync(request, "publish", keys.WasIssued, ct) is not { } call)
         {
             Log.WrongKey(logger);
             return false;
         }
 
-        if (!await HasSessionAsync(streamId, ct))
+        if (await StreamOfAsync(call, ct) is not { } streamId || !await HasSessionAsync(streamId, ct))
         {
-            Log.NoSession(logger, streamId);
+            Log.NoSession(logger, call.Name);
             return false;
         }
 
-        var end = await wait.WaitAsync(call, ct);
+        var end = await wait.WaitAsync(call with { StreamId = streamId }, ct);
         if (end == PublisherWaitEnd.PublishedElsewhere)
         {
             Log.PublishedElsewhere(logger, streamId);
@@ -48,6 +51,7 @@ internal sealed partial class IngestAuthorization(
         }
 
         Log.Connected(logger, streamId);
+        request.HttpContext.Response.Headers[BroadcastHeader.Name] = streamId;
         return true;
     }
 
@@ -63,9 +67,18 @@ internal sealed partial class IngestAuthorization(
         return true;
     }
 
+    /// <summary>A channel's broadcaster must also leave if its broadcast is complete, or its key was replaced.</summary>
     public async Task<bool> HasFailedAsync(HttpRequest request, CancellationToken ct) =>
-        await IngestCall.ReadAsync(request, "publish_check", keys.Matches, ct) is { } call
-        && await database.Source.ScalarAsync<bool>("select status = 'FAILED' from streams where id = $1", [call.StreamId], ct);
+        await IngestCall.ReadAsync(request, "publish_check", keys.WasIssued, ct) is { } call
+        && await database.Source.ScalarAsync<bool>(
+            """
+            select status = 'FAILED'
+                or id <> $2 and (status = 'COMPLETE' or not exists (select from channels where id = $2 and key_salt = $3))
+            from streams where id = $1
+            """,
+            [call.StreamId, call.Name, StreamKeys.SaltOf(call.Key)],
+            ct
+        );
 
     public async Task WorkerHasLeftAsync(HttpRequest request, CancellationToken ct)
     {
@@ -80,7 +93,7 @@ internal sealed partial class IngestAuthorization(
     /// </summary>
     public async Task BroadcasterHasLeftAsync(HttpRequest request, CancellationToken ct)
     {
-        if (await IngestCall.ReadAsync(request, "publish_done", keys.Matches, ct) is { } call)
+        if (await IngestCall.ReadAsync(request, "publish_done", keys.WasIssued, ct) is { } call)
         {
             Log.Left(logger, call.StreamId);
             await RecordAsync(presence.RemovePublisherAsync, call, ct);
@@ -99,6 +112,25 @@ internal sealed partial class IngestAuthorization(
         {
             Log.NotRecorded(logger, call.StreamId, exception.Message);
         }
+    }
+
+    /// <returns>The stream that the key opens now. For a channel, it can be a new one.</returns>
+    private async Task<string?> StreamOfAsync(IngestCall call, CancellationToken ct)
+    {
+        var salt = StreamKeys.SaltOf(call.Key);
+        if (!ChannelIds.IsValid(call.Name))
+        {
+            const string Current = "select id from streams where id = $1 and key_salt is not distinct from $2";
+            return await database.Source.ScalarAsync<string>(Current, [call.Name, salt], ct);
+        }
+
+        var streamId = await broadcasts.JoinOrBeginAsync(call.Name, salt, ct);
+        if (streamId is not null)
+        {
+            await orchestrator.AdvanceAsync(streamId, ct);
+        }
+
+        return streamId;
     }
 
     private async Task<bool> HasSessionAsync(string streamId, CancellationToken ct)
@@ -158,7 +190,7 @@ internal sealed partial class IngestAuthorization(
 
         [LoggerMessage(
             LogLevel.Warning,
-            "Stream {StreamId}: the ingest refused the broadcaster, because the stream has not started yet or has ended"
+            "Stream {StreamId}: the ingest refused the broadcaster, because the stream is not open or has another key"
         )]
         public static partial void NoSession(ILogger logger, string streamId);
     }

@@ -4,8 +4,9 @@ namespace Live.Api.Ingest;
 /// Reads the callbacks of the RTMP server. Each field must occur exactly once: an upgraded deployment can still run nginx as its ingest,
 /// which appends a client's query to the form verbatim, so a client could name a second stream.
 /// </summary>
+/// <param name="Name">The stream or the channel that the key is for.</param>
 /// <param name="Ingest">The calling ingest's IP address and port, or empty if it is the only one.</param>
-internal sealed record IngestCall(string StreamId, string Ingest)
+internal sealed record IngestCall(string Name, string Key, string StreamId, string Ingest)
 {
     /// <summary>The only application of the ingest.</summary>
     private const string Application = "live";
@@ -35,15 +36,17 @@ internal sealed record IngestCall(string StreamId, string Ingest)
             return null; // not a readable form
         }
 
-        var streamId = Only("name");
+        // An ingest that does not send the header would relay a channel under the wrong name.
+        var name = Only("name");
+        var streamId = ChannelIds.IsValid(name) ? (string?)request.Headers[BroadcastHeader.Name] : name;
         return
             Only("app") == Application
             && Only("call") == call
-            && StreamIds.IsValid(streamId)
+            && ChannelIds.IsChannelOrStream(streamId)
             && Only("key") is { } key
-            && matches(streamId, key)
+            && matches(name!, key)
             && IngestOf(request) is { } ingest
-            ? new(streamId, ingest)
+            ? new(name!, key, streamId, ingest)
             : null;
 
         string? Only(string field) => form[field] is [var value] ? value : null;

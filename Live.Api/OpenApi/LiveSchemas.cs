@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Live.Api.Channels;
 using Live.Api.Monitoring;
 using Live.Api.Orchestration;
 using Live.Api.Streams;
@@ -48,6 +49,8 @@ internal static class LiveSchemas
             (nameof(DependencyState), "state") => ["ok", "degraded", "down"],
             (nameof(RestreamTarget), "status") => ["idle", "connecting", "live", "retrying", "disabled"],
             (_, "status") => StreamUpdateReader.Statuses,
+            (_, "visibility") => ChannelFields.Visibilities,
+            (_, "latency") => ChannelFields.Latencies,
             (_, "protocol") => IngestUrls.Protocols,
             _ => null,
         };

@@ -1,5 +1,4 @@
 using Live.Api.Streams;
-using VideoPlatform.Accounts;
 
 namespace Live.Api.Restreaming;
 
@@ -32,8 +31,9 @@ internal static class RestreamRoutes
         var own = routes
             .Tagged("Restreams", "Other servers that get a stream's or a channel's broadcasts.")
             .RequireAuthorization()
-            .AddEndpointFilter(RequireOwnerAsync);
+            .AddEndpointFilter(OwnerFilter.RequireAsync);
         Map(own, "/streams/{streamId}/restreams", "Stream");
+        Map(own, "/api/v1/channels/{channelId}/restreams", "Channel");
     }
 
     private static void Map(RouteGroupBuilder routes, string path, string kind)
@@ -68,23 +68,7 @@ internal static class RestreamRoutes
         );
     }
 
-    private static RestreamSource SourceOf(HttpRequest request) =>
-        request.RouteValues["channelId"] is string channel ? new(true, channel) : new(false, (string)request.RouteValues["streamId"]!);
-
-    /// <summary>A stream without an owner has no targets, because every stranger could change them.</summary>
-    private static async ValueTask<object?> RequireOwnerAsync(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)
-    {
-        var http = invocation.HttpContext;
-        var source = SourceOf(http.Request);
-        http.Response.Headers.CacheControl = "no-store";
-        return
-            StreamIds.IsValid(source.Id)
-            && await http.RequestServices.GetRequiredService<RestreamStore>().OwnerOfAsync(source, http.RequestAborted) is { } owner
-            && await Caller.BindAsync(http) is { } caller
-            && (caller.IsAdmin || caller.UserId == owner)
-            ? await next(invocation)
-            : new MessageResult(Status404NotFound, $"There is no such {source.Kind}.", []);
-    }
+    private static RestreamSource SourceOf(HttpRequest request) => new(OwnerFilter.IdOf(request));
 
     private static async Task<IResult> ListAsync(HttpRequest http, RestreamStore store, CancellationToken ct) =>
         PlainJson.Answer(new RestreamsBody(await store.ListAsync(SourceOf(http), ct)), RestreamBodyJson.Default.RestreamsBody, Json);

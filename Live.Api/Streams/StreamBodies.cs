@@ -89,6 +89,12 @@ public sealed record StreamBody(
 {
     /// <summary>Only in an admin's list.</summary>
     public AccountName? Owner { get; init; }
+
+    /// <summary>The channel whose broadcast this is.</summary>
+    public string? ChannelId { get; init; }
+
+    /// <summary>Present if it is a channel's rehearsal.</summary>
+    public bool? Rehearsal { get; init; }
 }
 
 /// <param name="Next">The value of <c>after</c> for the next page; absent on the last page.</param>
@@ -137,7 +143,11 @@ internal sealed class StreamBodies(
                 steps is null ? null : [.. steps.Select(StepOf)]
             ),
             stream.Takedown
-        );
+        )
+        {
+            ChannelId = stream.ChannelId,
+            Rehearsal = stream.IsRehearsal ? true : null,
+        };
 
     private StepBody StepOf(StreamStep step) =>
         new(
@@ -158,8 +168,10 @@ internal sealed class StreamBodies(
 
     /// <summary>Only owners can read a stream here, so they get its key. A stream that is over accepts no broadcaster.</summary>
     private string? PushUrlOf(StreamDetails stream) =>
-        !StreamLifecycle.IsOver(stream.Status) && stream.IngestEndpoints.Any(endpoint => urls.IsOwn(endpoint.Url))
-            ? keys.PushUrlOf(stream.Id)
+        !StreamLifecycle.IsOver(stream.Status)
+        && stream.ChannelId is null
+        && stream.IngestEndpoints.Any(endpoint => urls.IsOwn(endpoint.Url))
+            ? keys.PushUrlOf(stream.Id, stream.KeySalt)
             : null;
 
     private string? PlaybackUrlOf(StreamDetails stream)

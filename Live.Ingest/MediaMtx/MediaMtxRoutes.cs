@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Lifecycle.Contracts.Live;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.ServiceDefaults;
 
@@ -53,8 +54,12 @@ internal static class MediaMtxRoutes
         {
             { Action: "api" } or { Action: "read", Protocol: "rtmp" } => IngestCredential.MediaMtx.Matches(options.Value.Secret, key),
             { Action: "publish", Protocol: "srt" or "webrtc", Id: { } id }
-                when request.Path?.Split('/') is ["live", var name] && name.All(c => char.IsAsciiLetterOrDigit(c) || c == '-') =>
-                await bridge.TryStartAsync(new(request.Protocol, id), name, key, ct),
+                when request.Path?.Split('/') is ["live", var name] && ChannelIds.IsChannelOrStream(name) => await bridge.TryStartAsync(
+                new(request.Protocol, id),
+                name,
+                key,
+                ct
+            ),
             _ => false,
         };
         return isAllowed ? TypedResults.NoContent() : TypedResults.Unauthorized();

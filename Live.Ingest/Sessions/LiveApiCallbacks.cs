@@ -1,4 +1,5 @@
 using System.Net;
+using Lifecycle.Contracts.Live;
 using VideoPlatform.ServiceDefaults;
 
 namespace Live.Ingest.Sessions;
@@ -41,6 +42,11 @@ internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, 
             new("name", claim.Name),
             new("key", claim.Key),
         ]);
+        if (ChannelIds.IsValid(claim.Name))
+        {
+            form.Headers.Add(BroadcastHeader.Name, claim.StreamId);
+        }
+
         if (IPAddress.TryParse(options.Value.AdvertisedHost, out var host))
         {
             form.Headers.Add(IngestAddressHeader.Name, IngestAddressHeader.Write(new(host, options.Value.Port), options.Value.Secret));
@@ -49,6 +55,7 @@ internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, 
         try
         {
             using var response = await _http.PostAsync(route, form, ct);
+            claim.StreamId = response.Headers.TryGetValues(BroadcastHeader.Name, out var named) ? named.First() : claim.StreamId;
             return response.StatusCode;
         }
         catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)

@@ -102,7 +102,7 @@ internal sealed partial class RtmpConnectionHandler(
                 await Task.Delay(TimeSpan.FromSeconds(options.Value.CheckSeconds), time, ending.Token);
             } while (!await session.HasLostStreamAsync(ending.Token));
 
-            fault = "The stream has failed or was ended by an admin.";
+            fault = "The stream has failed or was ended, or its key was replaced.";
             connection.Abort();
         }
     }

@@ -29,7 +29,7 @@ internal sealed class RtmpSession(
     private long _windowBytes = long.MaxValue;
 
     /// <summary>The stream to which the client is admitted, if any.</summary>
-    public string? StreamName => _admitted?.Name;
+    public string? StreamName => _admitted?.StreamId;
 
     /// <summary>Returns when the client has closed the connection or was refused.</summary>
     /// <exception cref="InvalidDataException">The client has broken the protocol or exceeded a limit.</exception>
@@ -63,7 +63,7 @@ internal sealed class RtmpSession(
         if (_admitted is { } claim)
         {
             (_admitted, _published, _reader.MaxMessageBytes) = (null, null, RtmpCommand.MaxBytes);
-            relay.Leave(claim.Name, writer);
+            relay.Leave(claim.StreamId, writer);
             await api.ReportDoneAsync(claim);
         }
 
@@ -149,8 +149,8 @@ internal sealed class RtmpSession(
             return false;
         }
 
-        _published = await relay.PublishAsync(claim.Name, writer, waiting.Token);
-        _restreamed = _published is null ? null : restreamer.Start(claim.Name);
+        _published = await relay.PublishAsync(claim.StreamId, writer, waiting.Token);
+        _restreamed = _published is null ? null : restreamer.Start(claim.StreamId);
         _reader.MaxMessageBytes = (int)options.MaxMessageBytes;
         deadline.ExpectMedia();
         writer.Send(_published is null ? ServerMessages.AlreadyPublished : ServerMessages.PublishStarted);
@@ -160,7 +160,7 @@ internal sealed class RtmpSession(
     private async Task<bool> PlayAsync(StreamClaim claim, CancellationToken ct)
     {
         // Not cancelled if the player leaves: Live.Api counts players, and needs a play-done for each that it has admitted.
-        var isAdmitted = await relay.PlayAsync(claim.Name, writer, () => AdmitAsync(claim, ct));
+        var isAdmitted = await relay.PlayAsync(claim.StreamId, writer, () => AdmitAsync(claim, ct));
         deadline.ExpectPong();
         return isAdmitted;
     }

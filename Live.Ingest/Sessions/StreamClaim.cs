@@ -14,7 +14,7 @@ internal sealed class StreamClaim
     {
         var parts = path.Split('?', 2);
         Publishes = publishes;
-        Name = parts[0];
+        StreamId = Name = parts[0];
         var query = QueryHelpers.ParseQuery(parts.ElementAtOrDefault(1));
         Key = !_callbackFields.Any(query.ContainsKey) && query.GetValueOrDefault("key") is [{ } key] ? key : "";
     }
@@ -23,6 +23,9 @@ internal sealed class StreamClaim
 
     /// <summary>Must not be logged before Live.Api has accepted it: in a mistyped URL it contains the key.</summary>
     public string Name { get; }
+
+    /// <summary>The same as <see cref="Name"/>, until Live.Api names a channel's broadcast.</summary>
+    public string StreamId { get; set; }
 
     /// <summary>Empty, and therefore refused, unless the query has exactly one key and no other field of the callbacks.</summary>
     public string Key { get; }

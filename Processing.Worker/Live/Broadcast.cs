@@ -126,7 +126,7 @@ internal sealed class Broadcast(
         var reason = _ending.IsCancellationRequested
             ? $"The broadcast reached the maximum length of {options.LiveHoursMost:0.###} h."
             : null;
-        var awayFor = reason is null ? TimeSpan.FromSeconds(streams.ResumeWithinSeconds) : TimeSpan.Zero;
+        var awayFor = reason is null ? TimeSpan.FromSeconds(session.ReconnectSeconds ?? streams.ResumeWithinSeconds) : TimeSpan.Zero;
         if (
             (reason is not null || beat.Away > awayFor)
             && !_isFlowing

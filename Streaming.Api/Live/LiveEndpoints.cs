@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Live;
 using Streaming.Api.Delivery;
 using Streaming.Api.Segments;
 
@@ -5,6 +6,7 @@ namespace Streaming.Api.Live;
 
 /// <summary>Serves live playlists and their segments under /stream/{streamId}, at the same addresses as a video's.</summary>
 internal sealed class LiveEndpoints(
+    AudienceEndpoints audience,
     LiveStreamCache streams,
     LiveCatalogue catalogue,
     PlaybackAccess access,
@@ -29,6 +31,7 @@ internal sealed class LiveEndpoints(
         ParameterDoc entitlement = new("entitlement", "query", "Required for live streams with restricted access.");
         BodyDoc playlist = new("application/vnd.apple.mpegurl", typeof(string));
         var stream = routes.MapGroup($"/stream/{{id:{StreamIdConstraint.Name}}}");
+        audience.Map(stream, entitlement);
         stream
             .MapRead("/manifest", MultivariantAsync)
             .Describe("getMultivariantPlaylist", "Get the multivariant playlist")
@@ -55,6 +58,12 @@ internal sealed class LiveEndpoints(
 
     private async Task MultivariantAsync(HttpContext context)
     {
+        if (ChannelIds.IsValid(context.RouteValue("id")))
+        {
+            await audience.RedirectAsync(context);
+            return;
+        }
+
         if (await PollAsync(context) is not var (view, grant))
         {
             return;

@@ -8,6 +8,8 @@ internal static class LivePlaybackServices
         services.AddValidatedOptions<LiveOptions>(LiveOptions.Section);
         services.Configure<RouteOptions>(routes => routes.SetParameterPolicy<StreamIdConstraint>(StreamIdConstraint.Name));
         services.AddLiveCatalogue();
+        services.AddSingleton<AudienceEndpoints>().AddSingleton<ViewerTally>();
+        services.AddPeriodicService<ViewerTally>("live viewers", _ => TimeSpan.FromSeconds(4), (viewers, ct) => viewers.FlushAsync(ct));
         services
             .AddSingleton<LivePlaybackMetrics>()
             .AddSingleton<LiveReading>()

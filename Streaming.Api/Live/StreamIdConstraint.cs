@@ -3,7 +3,7 @@ using Lifecycle.Contracts.Live;
 namespace Streaming.Api.Live;
 
 /// <summary>
-/// Distinguishes live streams from videos, which have the same addresses. A valid stream id never has the form of a video's id.
+/// Distinguishes live streams and channels from videos, which have the same addresses. Their ids never have the form of a video's id.
 /// </summary>
 internal sealed class StreamIdConstraint : IRouteConstraint
 {
@@ -15,5 +15,5 @@ internal sealed class StreamIdConstraint : IRouteConstraint
         string routeKey,
         RouteValueDictionary values,
         RouteDirection routeDirection
-    ) => values[routeKey] is string id && StreamIds.IsValid(id);
+    ) => values[routeKey] is string id && ChannelIds.IsChannelOrStream(id);
 }

@@ -28,6 +28,7 @@ internal static class ActionRoutes
         own.MapCourseActions();
         own.MapUserActions();
         own.MapRestreamActions();
+        own.MapChannelActions();
         own.MapGet("/events", EventsAsync);
         app.MapGet("/oembed", OEmbed.AnswerAsync);
     }

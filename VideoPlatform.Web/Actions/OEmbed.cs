@@ -1,10 +1,11 @@
 using System.Globalization;
 using System.Xml.Linq;
+using Lifecycle.Contracts.Live;
 using VideoPlatform.Web.Api;
 
 namespace VideoPlatform.Web.Actions;
 
-/// <summary><c>GET /oembed</c> (oembed.com): how another site embeds a watch page that its author has linked.</summary>
+/// <summary><c>GET /oembed</c> (oembed.com): how another site embeds a video's or a broadcast's page.</summary>
 internal static class OEmbed
 {
     private const int DefaultWidth = 640;
@@ -21,14 +22,14 @@ internal static class OEmbed
         if (
             !Uri.TryCreate(url, UriKind.Absolute, out var page)
             || page.Authority != context.Request.Host.Value
-            || page.Segments is not ["/", "watch/", var id]
-            || !Guid.TryParse(id, out var videoId)
-            || await api.FindAsync<Video>($"/api/v1/public/videos/{videoId}") is not { Token: null } video // not a member's view
+            || page.Segments is not ["/", var kind, var id]
+            || await FindAsync(api, kind, id) is not { } video
         )
         {
             return Results.NotFound();
         }
 
+        var embedded = kind == "live/" ? id : $"{Guid.Parse(id)}";
         var shape = video is { Width: > 0, Height: > 0 } ? video.Width.Value / (double)video.Height.Value : 16 / 9.0;
         var width = Math.Min(Math.Max(maxwidth ?? DefaultWidth, 1), (int)((maxheight ?? int.MaxValue) * shape));
         var height = (int)Math.Round(width / shape);
@@ -43,7 +44,7 @@ internal static class OEmbed
             ["height"] = height,
             ["thumbnail_url"] = video.Poster,
             ["html"] =
-                $"<iframe src=\"{context.Request.Scheme}://{context.Request.Host}/embed/{videoId}\" width=\"{width}\" height=\"{height}\" "
+                $"<iframe src=\"{context.Request.Scheme}://{context.Request.Host}/embed/{embedded}\" width=\"{width}\" height=\"{height}\" "
                 + "allow=\"autoplay; fullscreen; picture-in-picture\" style=\"border:0\"></iframe>",
         };
         context.Response.Headers.AccessControlAllowOrigin = "*";
@@ -62,4 +63,17 @@ internal static class OEmbed
             _ => Results.StatusCode(StatusCodes.Status501NotImplemented), // as oembed.com asks
         };
     }
+
+    private static async Task<Video?> FindAsync(PlatformApi api, string kind, string id) =>
+        kind switch
+        {
+            "watch/" when Guid.TryParse(id, out var videoId) => await api.FindAsync<Video>($"/api/v1/public/videos/{videoId}")
+                is { Token: null } video
+                ? video
+                : null, // not a member's view
+            "live/" when ChannelIds.IsChannelOrStream(id) => await api.FindAsync<LiveStatus>($"/stream/{id}/status") is { } live
+                ? new() { Title = live.Title }
+                : null,
+            _ => null,
+        };
 }

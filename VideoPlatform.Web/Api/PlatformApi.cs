@@ -54,6 +54,20 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         }
     }
 
+    /// <summary>Reads what a page can do without, so that another service's outage does not fail it.</summary>
+    public async Task<T?> FindIfAvailableAsync<T>(string path)
+        where T : class
+    {
+        try
+        {
+            return await GetAsync<T>(path);
+        }
+        catch (Exception exception) when (exception is ApiException or HttpRequestException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Reads what a list leaves out of a video, with the token that the list gave.</summary>
     public async Task<Video?> DetailsOfAsync(Video? listed) =>
         listed is null ? null : await GetAsync<Video>($"/api/v1/public/videos/{listed.Id}?token={listed.Token}");
@@ -69,20 +83,6 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         catch (ApiException refusal) when (refusal.Status is HttpStatusCode.NotFound or HttpStatusCode.Forbidden)
         {
             return null;
-        }
-    }
-
-    /// <returns>The status of the answer to a HEAD request: whether there is something for this visitor.</returns>
-    public async Task<HttpStatusCode> HeadAsync(string path)
-    {
-        try
-        {
-            using var response = await SendAsync(HttpMethod.Head, path, null);
-            return response.StatusCode;
-        }
-        catch (ApiException refusal)
-        {
-            return refusal.Status;
         }
     }
 
@@ -169,9 +169,14 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         : path is NodesPath or StoredPath ? "storage-metadata"
         : "upload-api";
 
-    private static bool IsStreams(string path) => path.StartsWith("/streams", StringComparison.Ordinal);
+    private static bool IsStreams(string path) =>
+        path.StartsWith("/streams", StringComparison.Ordinal) || path.StartsWith("/api/v1/channels", StringComparison.Ordinal);
 
-    private static JsonSerializerOptions OptionsFor(string path) => IsStreams(path) ? _camelCase : _snakeCase;
+    private static JsonSerializerOptions OptionsFor(string path) =>
+        IsStreams(path)
+        || (path.StartsWith("/stream/", StringComparison.Ordinal) && path.Split('?')[0].EndsWith("/status", StringComparison.Ordinal))
+            ? _camelCase
+            : _snakeCase;
 }
 
 internal static class PlatformApiServices

@@ -22,6 +22,14 @@ public sealed record LiveStreamInfo(
 
     public OwnerInfo? Owner { get; init; }
 
+    public string? ChannelId { get; init; }
+
+    public bool Rehearsal { get; init; }
+
+    public IReadOnlyDictionary<string, string>? Metadata { get; init; }
+
+    public bool IsPrivate => Metadata?.GetValueOrDefault("visibility") == "private";
+
     /// <summary>The entitlement that viewers may need: empty, or <c>?entitlement=...</c>.</summary>
     public string Entitlement => PlaybackUrl?.IndexOf('?') is >= 0 and var at ? PlaybackUrl[at..] : "";
 

@@ -167,6 +167,8 @@ addEventListener('refreshed', () => {
 if (document.querySelector('[data-chart]')) import('./chart.js');
 if (document.querySelector('a[href$="?tab=edit"]')) import('./editing.ts');
 if (document.querySelector('[data-whip]')) import('./studio/panel.ts');
+if (document.querySelector('[data-zone]')) import('./studio/zone.ts');
+if (document.querySelector('[data-live-status]')) import('./audience.ts');
 if (document.querySelector('[data-link]')) import('./link.ts');
 if (document.querySelector('[data-shared]')) import('./shared.ts');
 preparePlaylists();

@@ -9,6 +9,6 @@ export function readable(element) {
     const seconds = (at - Date.now()) / 1000;
     const [unit, size] = units.find(([, size]) => Math.abs(seconds) >= size) ?? ['second', 1];
     time.title = absolute.format(at);
-    time.textContent = Math.abs(seconds) > 7 * 86400 ? time.title : relative.format(Math.round(seconds / size), unit);
+    time.textContent = Math.abs(seconds) > 7 * 86400 || 'exact' in time.dataset ? time.title : relative.format(Math.round(seconds / size), unit);
   }
 }

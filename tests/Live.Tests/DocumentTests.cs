@@ -137,7 +137,8 @@ public sealed class DocumentTests(LiveFixture live) : IClassFixture<LiveFixture>
             ApiDocuments
                 .Operations(Document)
                 .Where(pair =>
-                    !pair.Name.StartsWith("HEAD", StringComparison.Ordinal) && $"{pair.Operation["tags"]![0]}" is "Streams" or "Restreams"
+                    !pair.Name.StartsWith("HEAD", StringComparison.Ordinal)
+                    && $"{pair.Operation["tags"]![0]}" is "Streams" or "Restreams" or "Channels"
                 )
                 .Select(pair => pair.Name)
                 .Order(StringComparer.Ordinal),

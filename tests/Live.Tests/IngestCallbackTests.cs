@@ -1,6 +1,8 @@
 using Lifecycle.Store.Live;
 using Live.Api.Ingest;
 using Live.Tests.Rtmp;
+using Microsoft.Extensions.Options;
+using VideoPlatform.Accounts;
 
 namespace Live.Tests;
 
@@ -9,15 +11,13 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
 {
     private static readonly TimeSpan _letInWithin = TimeSpan.FromSeconds(30);
 
-    private StreamKeys Keys => live.Host.Get<StreamKeys>();
-
     [Fact]
     public async Task A_broadcaster_is_answered_when_a_worker_listens()
     {
         var (id, other) = (await AwaitedAsync(), await AwaitedAsync());
-        var publish = AskAsync("publish", id, Keys.KeyOf(id));
+        var publish = AskAsync("publish", id, await live.Host.KeyAsync(id));
         Assert.Equal(204, await AskAsync("play", other, PlayKey(other)));
-        Assert.Equal(403, await AskAsync("play", id, Keys.KeyOf(id)));
+        Assert.Equal(403, await AskAsync("play", id, await live.Host.KeyAsync(id)));
         Assert.False(publish.IsCompleted);
 
         Assert.Equal(204, await AskAsync("play", id, PlayKey(id)));
@@ -26,10 +26,10 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
         // A second worker takes over. The stream has a listener until both have left.
         Assert.Equal(204, await AskAsync("play", id, PlayKey(id)));
         await AskAsync("play_done", id, PlayKey(id));
-        Assert.Equal(204, await AskAsync("publish", id, Keys.KeyOf(id)));
+        Assert.Equal(204, await AskAsync("publish", id, await live.Host.KeyAsync(id)));
         await AskAsync("play_done", id, PlayKey(id));
-        publish = AskAsync("publish", id, Keys.KeyOf(id));
-        Assert.Equal(204, await AskAsync("publish", other, Keys.KeyOf(other)));
+        publish = AskAsync("publish", id, await live.Host.KeyAsync(id));
+        Assert.Equal(204, await AskAsync("publish", other, await live.Host.KeyAsync(other)));
         Assert.False(publish.IsCompleted);
         Assert.Equal(204, await AskAsync("play", id, PlayKey(id)));
         Assert.Equal(204, await publish);
@@ -39,7 +39,7 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
     public async Task The_ingest_admits_a_broadcaster_and_a_worker_each_by_its_own_key()
     {
         var id = await AwaitedAsync();
-        var (push, pull) = ($"{id}?key={Keys.KeyOf(id)}", $"{id}?key={PlayKey(id)}");
+        var (push, pull) = ($"{id}?key={await live.Host.KeyAsync(id)}", $"{id}?key={PlayKey(id)}");
         await using var ingest = await IngestHost.StartAsync($"LiveApi={live.Host.Http.BaseAddress!.Authority}");
         using var refusedPlayer = await ingest.RequestAsync("play", push, "NetStream.Play.Failed");
         using var refusedPublisher = await ingest.RequestAsync("publish", pull, "NetStream.Publish.Denied");
@@ -56,14 +56,14 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
         var id = await AwaitedAsync();
         await using var ingest = await IngestHost.StartAsync($"LiveApi={live.Host.Http.BaseAddress!.Authority}", "CheckSeconds=0.1");
         using var worker = await ingest.PlayAsync($"{id}?key={PlayKey(id)}");
-        using var broadcaster = await ingest.PublishAsync($"{id}?key={Keys.KeyOf(id)}");
-        Assert.Equal(204, await AskAsync("publish_check", id, Keys.KeyOf(id)));
+        using var broadcaster = await ingest.PublishAsync($"{id}?key={await live.Host.KeyAsync(id)}");
+        Assert.Equal(204, await AskAsync("publish_check", id, await live.Host.KeyAsync(id)));
 
         Assert.Equal(200, (await live.Host.PutAsync(Requests.Status(id, "FAILED"))).Status);
 
         await broadcaster.ClosedAsync();
         await ingest.LoggedAsync("The stream has failed");
-        Assert.Equal(403, await AskAsync("publish", id, Keys.KeyOf(id)));
+        Assert.Equal(403, await AskAsync("publish", id, await live.Host.KeyAsync(id)));
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
     public async Task Without_a_worker_a_broadcaster_is_let_in_all_the_same()
     {
         var id = await AwaitedAsync();
-        Assert.Equal(204, await AskAsync("publish", id, Keys.KeyOf(id)).WaitAsync(_letInWithin, Ct));
+        Assert.Equal(204, await AskAsync("publish", id, await live.Host.KeyAsync(id)).WaitAsync(_letInWithin, Ct));
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
         var id = await AwaitedAsync();
         await live.Store.ExecuteAsync("update live_sessions set state = 'parked' where stream_id = $1", id);
         Assert.Equal(204, await AskAsync("play", id, PlayKey(id)));
-        Assert.Equal(204, await AskAsync("publish", id, Keys.KeyOf(id)));
+        Assert.Equal(204, await AskAsync("publish", id, await live.Host.KeyAsync(id)));
         Assert.Equal("reserved", await live.Store.ScalarAsync<string>("select state from live_sessions where stream_id = $1", id));
     }
 
@@ -100,7 +100,28 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
         var id = await AwaitedAsync();
         Assert.Equal(403, await AskAsync("publish", id, PlayKey(id)).WaitAsync(Timely.Within(3), Ct));
         var unknown = Requests.NewId();
-        Assert.Equal(403, await AskAsync("publish", unknown, Keys.KeyOf(unknown)).WaitAsync(Timely.Within(3), Ct));
+        Assert.Equal(
+            403,
+            await AskAsync("publish", unknown, live.Host.Get<StreamKeys>().KeyOf(unknown, null)).WaitAsync(Timely.Within(3), Ct)
+        );
+    }
+
+    [Fact]
+    public async Task A_reused_id_gets_another_key_and_a_key_of_an_earlier_release_opens_only_its_own_stream()
+    {
+        var id = await AwaitedAsync();
+        var former = await live.Host.KeyAsync(id);
+        var unsalted = StreamMac.Of(live.Host.Get<IOptions<AccountOptions>>().Value.KeysFor("stream-key")[0], id);
+        await live.Store.ExecuteAsync("update streams set key_salt = null where id = $1", id);
+        await AskAsync("play", id, PlayKey(id));
+        Assert.Equal((unsalted, 204), (await live.Host.KeyAsync(id), await AskAsync("publish", id, unsalted)));
+
+        await live.Store.ExecuteAsync("delete from streams where id = $1", id);
+        await live.Host.PostAsync(Requests.Stream(id));
+        await live.Store.UntilAsync(id, "PROVISIONING AwaitLifecycleConfirmation");
+        await AskAsync("play", id, PlayKey(id));
+        Assert.Equal((403, 403), (await AskAsync("publish", id, former), await AskAsync("publish", id, unsalted)));
+        Assert.Equal(204, await AskAsync("publish", id, await live.Host.KeyAsync(id)));
     }
 
     [Theory]

@@ -79,6 +79,9 @@ internal sealed class LiveHost : IAsyncDisposable
 
     public Task<Answer> GetAsync(string path, string? token = null) => SendAsync("GET", path, null, token);
 
+    public async Task<string> KeyAsync(string streamId) =>
+        $"{(await GetAsync($"/streams/{streamId}")).Json.GetProperty("ingest").GetProperty("pushUrl")}".Split("?key=")[1];
+
     public async Task<Answer> SendAsync(string method, string path, string? body = null, string? token = null)
     {
         using HttpRequestMessage request = new(new(method), path)

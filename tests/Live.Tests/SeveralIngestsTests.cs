@@ -1,6 +1,5 @@
 using System.Net;
 using Lifecycle.Store.Live;
-using Live.Api.Ingest;
 using Live.Tests.Rtmp;
 using VideoPlatform.ServiceDefaults;
 
@@ -13,7 +12,7 @@ public sealed class SeveralIngestsTests(LiveFixture live) : IClassFixture<LiveFi
     public async Task A_broadcaster_waits_for_a_worker_at_its_own_ingest_and_excludes_one_at_another()
     {
         var id = await AwaitedAsync();
-        var (push, pull) = ($"{id}?key={live.Host.Get<StreamKeys>().KeyOf(id)}", $"{id}?key={live.Host.Get<PlayKeys>().KeyOf(id)}");
+        var (push, pull) = ($"{id}?key={await live.Host.KeyAsync(id)}", $"{id}?key={live.Host.Get<PlayKeys>().KeyOf(id)}");
         await using var replica = await LiveHost.StartAsync(live.Store);
         await using var one = await StartAsync(live.Host);
         await using var other = await StartAsync(replica);
@@ -60,7 +59,7 @@ public sealed class SeveralIngestsTests(LiveFixture live) : IClassFixture<LiveFi
     public async Task A_stream_key_does_not_suffice_to_name_an_ingest()
     {
         var id = await AwaitedAsync();
-        var key = live.Host.Get<StreamKeys>().KeyOf(id);
+        var key = await live.Host.KeyAsync(id);
         IPEndPoint address = new(IPAddress.Loopback, 1935);
         string[] forged =
         [

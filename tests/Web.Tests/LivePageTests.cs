@@ -33,17 +33,31 @@ public sealed class LivePageTests(Site site) : IClassFixture<Site>
     }
 
     [Theory]
-    [InlineData(200, HttpStatusCode.OK, "<media-controller")]
-    [InlineData(302, HttpStatusCode.OK, "<media-controller")] // to the recording
-    [InlineData(409, HttpStatusCode.OK, "Nothing is on air")]
-    [InlineData(404, HttpStatusCode.NotFound, "Not found")]
-    public async Task Everyone_with_the_link_sees_what_can_be_played(int manifest, HttpStatusCode expected, string text)
+    [InlineData("live", "\"/stream/show/manifest\"", "autoplay muted")]
+    [InlineData("interrupted", "\"/stream/show/manifest\"", "12 watching")]
+    [InlineData("recorded", "\"/stream/video/manifest\"", "src=\"/stream/video/manifest\"")]
+    [InlineData("scheduled", "null", "6 Jan 2030, 10:00 UTC")]
+    [InlineData("cancelled", "null", "This stream was cancelled")]
+    public async Task The_page_and_the_embed_show_the_title_and_the_true_state(string state, string manifest, string text)
     {
-        site.Answer("/stream/show/manifest", manifest, "{}");
-        var (status, html, _) = await site.OpenAsync("/live/show", isSignedIn: false);
-        Assert.Equal(expected, status);
-        Assert.Contains(text, html, StringComparison.Ordinal);
-        Assert.DoesNotContain("For your encoder", html, StringComparison.Ordinal);
+        site.Answer(
+            "/stream/show/status",
+            200,
+            $$"""{"title":"Sunday","state":"{{state}}","startTime":"2030-01-06T10:00:00Z","viewers":12,"manifest":{{manifest}}}"""
+        );
+        foreach (var page in (string[])["/live", "/embed"])
+        {
+            var html = (await site.OpenAsync($"{page}/show", isSignedIn: false)).Html;
+            Assert.All((string[])[">Sunday<", text], each => Assert.Contains(each, html, StringComparison.Ordinal));
+            Assert.DoesNotContain("For your encoder", html, StringComparison.Ordinal);
+            Assert.Equal(HttpStatusCode.NotFound, (await site.OpenAsync($"{page}/unknown", isSignedIn: false)).Status);
+        }
+
+        Assert.Contains(
+            "/embed/show",
+            await site.Http.GetStringAsync($"/oembed?url={site.Http.BaseAddress}live/show", Ct),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]

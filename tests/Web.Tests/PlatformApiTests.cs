@@ -13,7 +13,7 @@ public sealed class PlatformApiTests
         using HttpClient http = new(new Reset());
         PlatformApi api = new(http, new HttpContextAccessor());
 
-        var failure = await Assert.ThrowsAsync<HttpRequestException>(() => api.HeadAsync("/api/v1/videos"));
+        var failure = await Assert.ThrowsAsync<HttpRequestException>(() => api.GetAsync<object>("/api/v1/videos"));
 
         Assert.Equal(StatusCodes.Status503ServiceUnavailable, ApiException.StatusOf(failure));
     }

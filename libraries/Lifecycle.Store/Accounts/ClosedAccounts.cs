@@ -23,6 +23,8 @@ public sealed class ClosedAccounts(LifecycleDatabase database, VideoStore videos
             )
         )
         {
+            await connection.ExecuteAsync("delete from channels where owner_id = $1", [id], ct);
+
             // Upload cleanup aborts unfinished uploads when their lease expires. The new token refuses writes of clients that are still
             // sending.
             await connection.ExecuteAsync(

@@ -48,6 +48,7 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
             """
             with ended as (delete from logins where user_id = $1),
             revoked as (delete from api_keys where user_id = $1),
+            rekeyed as (update channels set key_salt = default where owner_id = $1),
             unsigned as (delete from signing_keys where owner_id = $1),
             withdrawn as (delete from account_links where $1 in (user_id, created_by))
             update users set disabled_at = now(), api_key_version = api_key_version + 1 where id = $1
@@ -72,6 +73,7 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
             with silenced as (delete from webhooks where owner_id = $1), disconnected as (delete from identities where user_id = $1),
                 unrelayed as (
                     delete from restream_targets where stream_id = any(array(select id from streams where owner_id = $1))
+                        or channel_id = any(array(select id from channels where owner_id = $1))
                 )
             update users set password_hash = '' where id = $1
             """,

@@ -18,7 +18,8 @@ grant select (video_id, kind, total_size) on upload_sessions to live_api;
 grant select, update (last_used_at) on api_keys to live_api;
 grant select, insert, update, delete on rate_buckets, streams, stream_steps, live_sessions, live_tracks, live_segments, live_recordings, outbox to live_api;
 grant select, update on workers to live_api;
-grant select, insert, update, delete on restream_targets to live_api;
+grant select, insert, update, delete on restream_targets, channels to live_api;
+grant select (id, owner_id) on playlists to live_api;
 grant select on videos, jobs, tasks to live_api;
 
 -- The work: every video, and nobody's account.
@@ -26,6 +27,8 @@ grant select, insert, update, delete on
     videos, video_history, video_versions, early_segments, video_views, jobs, job_dependencies, tasks, task_runs, dead_letters, outbox, workers, sweeps, chunk_uploads, edge_copies, turns,
     streams, stream_steps, live_sessions, live_tracks, live_segments, live_recordings, worker_faults
     to processing_worker;
+grant select (id, playlist_id) on channels to processing_worker;
+grant select (id, owner_id, video_ids), update (video_ids, updated_at) on playlists to processing_worker;
 grant select, insert, delete on outlines to processing_worker;
 grant select, delete on upload_sessions, upload_parts to processing_worker;
 grant update (idempotency_key) on upload_sessions to processing_worker;
@@ -43,6 +46,8 @@ grant select, insert, update on webhook_deliveries to live_api, processing_worke
 -- Playback: reads what is played, counts views.
 grant select on videos, video_versions, early_segments, jobs, edge_copies, streams, live_sessions, live_tracks, live_segments to streaming_api;
 grant select on outlines to streaming_api;
+grant select (id, owner_id, title, visibility, next_start_at) on channels to streaming_api;
+grant select, insert, update, delete on live_viewers to streaming_api;
 grant select (job_id) on dead_letters to streaming_api;
 grant select, insert, update on video_views, viewing_days, viewing_batches to streaming_api;
 grant select on captions to streaming_api;

@@ -8,11 +8,11 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
     private const string ContentType = "video/mp4";
 
     /// <summary>The stream is shown like its recording: not to everyone if that is private, and not at all if it was deleted.</summary>
-    private const string StreamSql = """
+    private const string StreamSql = $"""
         select s.status, s.playback_at is not null, s.entitlement, s.video_id, l.state,
             l.swept_at is not null or coalesce(v.state = 'DELETED', false), v.state,
             'private' in (coalesce(s.metadata ->> 'visibility', ''), coalesce(v.visibility, '')), s.owner_id,
-            case when l.held_until > now() then l.held_until end
+            case when l.held_until > now() then l.held_until end, {Playback.PrivateMedia.ChannelSql}
         from streams s left join live_sessions l on l.stream_id = s.id left join videos v on v.id = s.video_id where s.id = $1
             and s.taken_down_at is null
         """;
@@ -134,7 +134,7 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
                 : heldUntil is null && !LiveSessionLifecycle.HoldsSlots(LiveSessionLifecycle.Table.Parse(session)),
             IsSwept: row.GetBoolean(5),
             IsRecorded: row.GetNullable<string>(6) is { } video && VideoLifecycle.Table.Parse(video) == VideoState.Ready,
-            Private: row.GetBoolean(7) ? new(row.GetNullable<Guid?>(8), streamId) : null,
+            Private: row.GetBoolean(7) ? new(row.GetNullable<Guid?>(8), streamId) { ChannelId = row.GetNullable<string>(10) } : null,
             heldUntil
         );
     }

@@ -89,6 +89,15 @@ public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOpt
             await VideoStore.TakeDownAsync(transaction, session.VideoId, reason, TimeSpan.FromDays(options.Value.TakedownDays), ct);
         }
 
+        await connection.ExecuteAsync(
+            """
+            update playlists p set video_ids = p.video_ids || s.video_id, updated_at = now()
+            from streams s join channels c on c.id = s.channel_id
+            where s.id = $1 and not s.is_rehearsal and p.id = c.playlist_id and p.owner_id = s.owner_id and cardinality(p.video_ids) < $2
+            """,
+            [session.StreamId, Playlists.VideoPlaylist.MaxVideos],
+            ct
+        );
         await CloseAsync(transaction, session, LiveSessionTrigger.Recorded, null, ct);
         await transaction.CommitAsync(ct);
         return true;

@@ -18,6 +18,9 @@ public sealed record ClaimedSession(
 {
     /// <summary>The ingest of the last broadcaster, as <see cref="IngestPresence"/> names it.</summary>
     public string Ingest { get; init; } = "";
+
+    /// <summary>A channel's own <see cref="StreamOptions.ResumeWithinSeconds"/>.</summary>
+    public int? ReconnectSeconds { get; init; }
 }
 
 /// <summary>The slots that a worker can offer to live sessions.</summary>
@@ -80,7 +83,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
             update live_sessions s set state = $2, lease_token = nextval('lease_tokens'), lease_until = now() + $3, worker_id = $4,
                 input_at = case when input_at is null or is_failing then input_at else now() end
             from streams where stream_id = $1 and streams.id = stream_id
-            returning lease_token, slots, attempt, input_at is not null, ingest_endpoints::text, publisher_ingest
+            returning lease_token, slots, attempt, input_at is not null, ingest_endpoints::text, publisher_ingest, reconnect_seconds
             """,
             [streamId, LiveSessionLifecycle.Table.NameOf(next), LiveSessionLifecycle.Lease, workerId],
             row => new ClaimedSession(
@@ -96,6 +99,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
             )
             {
                 Ingest = row.GetString(5),
+                ReconnectSeconds = row.GetNullable<int?>(6),
             },
             ct
         );

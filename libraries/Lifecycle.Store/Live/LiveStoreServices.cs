@@ -13,7 +13,7 @@ public static class LiveStoreServices
             services.AddOptions<StreamOptions>().BindConfiguration(StreamOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         }
 
-        return services.AddLifecycleDatabase().AddStore<LiveCatalogue>();
+        return services.AddLifecycleDatabase().AddStore<LiveCatalogue>().AddStore<LiveAudience>();
     }
 
     /// <summary>Adds the requests for streams and their workflow.</summary>
@@ -24,6 +24,8 @@ public static class LiveStoreServices
             .AddStore<StreamStore>()
             .AddStore<StreamUpdates>()
             .AddStore<IngestPresence>()
+            .AddStore<ChannelStore>()
+            .AddStore<ChannelBroadcasts>()
             .AddStore<WorkflowStore>();
 
     /// <summary>Adds what encodes streams.</summary>

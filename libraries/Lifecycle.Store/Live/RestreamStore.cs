@@ -1,12 +1,9 @@
-using Lifecycle.Contracts.Live;
-using Lifecycle.Store.Audit;
-
 namespace Lifecycle.Store.Live;
 
 /// <summary>The stream or the channel that has targets.</summary>
-public sealed record RestreamSource(bool IsChannel, string Id)
+public sealed record RestreamSource(string Id)
 {
-    public string Kind => IsChannel ? "channel" : "stream";
+    public string Kind => ChannelIds.IsValid(Id) ? "channel" : "stream";
 }
 
 /// <summary>Another server that gets the broadcasts. Its key is never shown.</summary>
@@ -26,10 +23,6 @@ public sealed class RestreamStore(LifecycleDatabase database)
         id, name, url, is_enabled,
         case when not is_enabled then 'disabled' when reported_at > now() - interval '30 s' then status else 'idle' end, error
         """;
-
-    /// <returns><see langword="null"/> if there is no such source, or it has no owner.</returns>
-    public Task<Guid?> OwnerOfAsync(RestreamSource source, CancellationToken ct) =>
-        database.Source.ScalarAsync<Guid?>($"select owner_id from {source.Kind}s where id = $1", [source.Id], ct);
 
     public Task<List<RestreamTarget>> ListAsync(RestreamSource source, CancellationToken ct) =>
         database.Source.ListAsync(
@@ -90,8 +83,8 @@ public sealed class RestreamStore(LifecycleDatabase database)
                 update restream_targets t set status = r.status, error = r.error, reported_at = now()
                 from unnest($2, $3, $4) r (id, status, error) where t.id = r.id
             )
-            select t.id, t.url, t.encrypted_key from streams s join restream_targets t on t.stream_id = s.id
-            where s.id = $1 and s.status not in ('COMPLETE', 'FAILED') and t.is_enabled
+            select t.id, t.url, t.encrypted_key from streams s join restream_targets t on t.stream_id = s.id or t.channel_id = s.channel_id
+            where s.id = $1 and s.status not in ('COMPLETE', 'FAILED') and not s.is_rehearsal and t.is_enabled
             """,
             [
                 call.StreamId,

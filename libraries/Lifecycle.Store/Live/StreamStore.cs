@@ -14,7 +14,11 @@ public sealed record StreamRequest(
     IReadOnlyList<IngestEndpoint> IngestEndpoints,
     IReadOnlyDictionary<string, string> Metadata,
     byte[] Sha256
-);
+)
+{
+    /// <summary>Set if the stream is this channel's broadcast.</summary>
+    public LiveChannel? Channel { get; init; }
+}
 
 public enum Acceptance
 {
@@ -60,7 +64,10 @@ public sealed record StreamDetails(
     string? InputError,
     InputReport? Input,
     DateTime? PlayableUntil,
-    Takedown? Takedown
+    Takedown? Takedown,
+    Guid? KeySalt,
+    string? ChannelId,
+    bool IsRehearsal
 );
 
 /// <param name="LeftAt"><see langword="null"/> for the current step.</param>
@@ -68,7 +75,7 @@ public sealed record StreamStep(WorkflowState State, DateTime EnteredAt, DateTim
 
 /// <summary>Selects the streams of a list by their owner.</summary>
 /// <param name="OwnerId"><see langword="null"/> for streams without an account. Ignored if <paramref name="All"/> is set.</param>
-public sealed record StreamAudience(bool All, Guid? OwnerId);
+public sealed record StreamAudience(bool All, Guid? OwnerId, string? ChannelId = null);
 
 /// <summary>Accepts and reads streams. <see cref="StreamTransitions"/> and <see cref="WorkflowStore"/> change them.</summary>
 public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, IOptions<StreamOptions> options)
@@ -79,7 +86,7 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
         s.playback_at, s.entitlement, s.video_id, l.recording_error, l.input_error, l.input_report::text,
         (select g.program_date_time + make_interval(secs => g.duration) from live_segments g
             where g.stream_id = s.id order by g.sequence desc limit 1),
-        s.takedown_reason, s.taken_down_at
+        s.takedown_reason, s.taken_down_at, s.key_salt, s.channel_id, s.is_rehearsal
         """;
 
     /// <summary>
@@ -95,12 +102,32 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
     )
     {
         await using var transaction = await database.BeginAsync(ct);
+        var result = await InsertAsync(transaction, request, ownerId, client, ct);
+        if (result.Outcome == Acceptance.Accepted)
+        {
+            await faults.PassAsync(FaultPoint.StreamRequestBeforeCommit, ct);
+            await transaction.CommitAsync(ct);
+            await faults.PassAsync(FaultPoint.StreamRequestAfterCommit, ct);
+        }
+
+        return result;
+    }
+
+    /// <summary>Unless the stream is accepted, the transaction must be rolled back.</summary>
+    internal async Task<(Acceptance Outcome, DateTime AcceptedAt)> InsertAsync(
+        LifecycleTransaction transaction,
+        StreamRequest request,
+        Guid? ownerId,
+        string? client,
+        CancellationToken ct
+    )
+    {
         var connection = transaction.Connection;
         var accepted = await connection.ScalarAsync<DateTime?>(
             """
             insert into streams (id, owner_id, title, start_time, ingest_endpoints, metadata, request_sha256, status, workflow_state,
-                workflow_due, video_id, trace_parent, client)
-            values ($1, $2, $3, $4, $5::jsonb, $6::jsonb, $7, $8, $9, now(), $10, $11, $12)
+                workflow_due, video_id, trace_parent, client, key_salt, channel_id, is_rehearsal, reconnect_seconds)
+            values ($1, $2, $3, $4, $5::jsonb, $6::jsonb, $7, $8, $9, now(), $10, $11, $12, gen_random_uuid(), $13, $14, $15)
             on conflict (id) do nothing returning accepted_at
             """,
             [
@@ -116,6 +143,9 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
                 Guid.CreateVersion7(),
                 Activity.Current?.Id,
                 client,
+                request.Channel?.Id,
+                request.Channel?.Settings.Rehearsal ?? false,
+                request.Channel?.Settings.ReconnectSeconds,
             ],
             ct
         );
@@ -149,9 +179,6 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
         }
 
         await transaction.AuditAsync("stream.create", request.StreamId, ct);
-        await faults.PassAsync(FaultPoint.StreamRequestBeforeCommit, ct);
-        await transaction.CommitAsync(ct);
-        await faults.PassAsync(FaultPoint.StreamRequestAfterCommit, ct);
         return (Acceptance.Accepted, at);
     }
 
@@ -226,9 +253,10 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
             select {Columns} from streams s left join live_sessions l on l.stream_id = s.id
             where s.persisted_at is not null and ($1 or s.owner_id = $2::uuid or (s.owner_id is null and $2 is null))
                 and ($3::text is null or (s.accepted_at, s.id) < (select accepted_at, id from streams where id = $3))
+                and ($5::text is null or s.channel_id = $5)
             order by s.accepted_at desc, s.id desc limit $4
             """,
-            [audience.All, audience.OwnerId, after, atMost],
+            [audience.All, audience.OwnerId, after, atMost, audience.ChannelId],
             Map,
             ct
         );
@@ -259,6 +287,9 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
             row.GetNullable<string>(21),
             row.GetNullable<string>(22) is { } report ? JsonSerializer.Deserialize(report, StreamJson.Default.InputReport) : null,
             row.GetNullable<DateTime?>(23),
-            Takedown.Read(row, 24)
+            Takedown.Read(row, 24),
+            row.GetNullable<Guid?>(26),
+            row.GetNullable<string>(27),
+            row.GetBoolean(28)
         );
 }

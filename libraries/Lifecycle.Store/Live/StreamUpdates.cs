@@ -58,6 +58,13 @@ public sealed class StreamUpdates(LifecycleDatabase database, StreamTransitions 
     public async Task<bool> TakeDownAsync(string streamId, string reason, TimeSpan undo, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
+
+        // With its key, the encoder would start the channel's next broadcast by itself.
+        await transaction.Connection.ExecuteAsync(
+            "update channels set key_salt = default where id = (select channel_id from streams where id = $1 and ended_at is null)",
+            [streamId],
+            ct
+        );
         if (await StreamTransitions.LockAsync(transaction, streamId, ct) is not { } stream)
         {
             return false;
@@ -80,6 +87,17 @@ public sealed class StreamUpdates(LifecycleDatabase database, StreamTransitions 
         await transaction.AuditAsync("stream.take_down", streamId, [("reason", reason)], ct);
         await transaction.CommitAsync(ct);
         return true;
+    }
+
+    /// <summary>Ends a stream: as COMPLETE if it is live, otherwise as FAILED.</summary>
+    internal async Task EndAsync(LifecycleTransaction transaction, string streamId, string reason, CancellationToken ct)
+    {
+        if (await StreamTransitions.LockAsync(transaction, streamId, ct) is { } stream && !StreamLifecycle.IsOver(stream.Status))
+        {
+            var end = stream.Status == StreamStatus.Live ? StreamStatus.Complete : StreamStatus.Failed;
+            await ApplyAsync(transaction, stream, TriggerOf(stream.Status, end)!.Value, end, reason, ct);
+            await StreamTransitions.WakeAsync(transaction, stream, ct);
+        }
     }
 
     private static StreamTrigger? TriggerOf(StreamStatus from, StreamStatus wanted) =>

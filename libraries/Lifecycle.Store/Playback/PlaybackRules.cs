@@ -8,16 +8,24 @@ namespace Lifecycle.Store.Playback;
 public sealed record PrivateMedia(Guid? OwnerId, string Id, string? StreamId = null)
 {
     /// <summary>SQL: what <see cref="Read"/> needs of video <c>v</c>.</summary>
-    internal const string VideoSql =
-        "case when v.visibility = 'private' then v.is_internal end, v.owner_id, (select s.id from streams s where s.video_id = v.id)";
+    internal const string VideoSql = $"""
+        case when v.visibility = 'private' then v.is_internal end, v.owner_id,
+        (select array[s.id, {ChannelSql}] from streams s where s.video_id = v.id)
+        """;
+
+    /// <summary>SQL: the channel whose tokens open stream <c>s</c>. They open no rehearsal.</summary>
+    internal const string ChannelSql = "case when not s.is_rehearsal then s.channel_id end";
+
+    /// <summary>The channel whose tokens are valid too.</summary>
+    public string? ChannelId { get; init; }
 
     /// <summary>Whether every account can get a token.</summary>
     public bool IsInternal { get; init; }
 
     /// <returns>Null if the video is not private.</returns>
     internal static PrivateMedia? Read(Guid videoId, NpgsqlDataReader row, int column) =>
-        row.GetNullable<bool?>(column) is { } isInternal
-            ? new(row.GetNullable<Guid?>(column + 1), $"{videoId}", row.GetNullable<string>(column + 2)) { IsInternal = isInternal }
+        row.GetNullable<bool?>(column) is { } isInternal && row.GetNullable<string?[]>(column + 2) is var stream
+            ? new(row.GetNullable<Guid?>(column + 1), $"{videoId}", stream?[0]) { IsInternal = isInternal, ChannelId = stream?[1] }
             : null;
 }
 
@@ -46,7 +54,7 @@ public static class PlaybackRules
     {
         var latest = (now + _clockSkew).ToUnixTimeSeconds();
         return claims.Sub is { } subject
-            && (subject == media.Id || subject == media.StreamId)
+            && (subject == media.Id || subject == media.StreamId || subject == media.ChannelId)
             && (claims.WhileInternal != true || media.IsInternal)
             && claims.Exp > now.ToUnixTimeMilliseconds() / 1000.0
             && claims.Exp <= latest + MaxLife.TotalSeconds

@@ -188,7 +188,12 @@ public sealed partial class VideoStore(LifecycleDatabase database)
 
     /// <summary>Names the video as its playback tokens do. The tokens of a live stream are valid for its recording, too.</summary>
     public async Task<PrivateMedia> MediaOfAsync(Guid videoId, Guid? ownerId, CancellationToken ct) =>
-        new(ownerId, $"{videoId}", await database.Source.ScalarAsync<string>("select id from streams where video_id = $1", [videoId], ct));
+        await database.Source.FirstAsync(
+            $"select s.id, {PrivateMedia.ChannelSql} from streams s where video_id = $1",
+            [videoId],
+            row => new PrivateMedia(ownerId, $"{videoId}", row.GetString(0)) { ChannelId = row.GetNullable<string>(1) },
+            ct
+        ) ?? new(ownerId, $"{videoId}");
 
     /// <summary>What is served of those videos that are still visible, and to whom. Replicas check their caches with it.</summary>
     public async Task<IReadOnlyDictionary<Guid, ServedFrom>> ServedAmongAsync(IReadOnlyCollection<Guid> videoIds, CancellationToken ct)

@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Live;
+using Lifecycle.Store.Live;
 using Lifecycle.Store.Playback;
 using VideoPlatform.Management.Requests;
 using VideoPlatform.Management.Videos;
@@ -33,12 +35,19 @@ public sealed record PlaybackTokenBody(
     string? Storyboard
 );
 
+public sealed record PublicBroadcastsBody(IReadOnlyList<PublicBroadcast> Broadcasts);
+
+/// <summary>A token for a live stream or a channel. Append it to their addresses as <c>?token=</c>.</summary>
+public sealed record LiveTokenBody(string Token, DateTimeOffset ExpiresAt);
+
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
 )]
 [JsonSerializable(typeof(PlaybackTokenRequest))]
 [JsonSerializable(typeof(PlaybackTokenBody))]
+[JsonSerializable(typeof(LiveTokenBody))]
+[JsonSerializable(typeof(PublicBroadcastsBody))]
 [JsonSerializable(typeof(SigningKeyRequest))]
 [JsonSerializable(typeof(SigningKeyBody))]
 [JsonSerializable(typeof(SigningKeysBody))]
@@ -55,6 +64,18 @@ internal static class PlaybackRoutes
 
     public static void MapPrivatePlayback(this IEndpointRouteBuilder routes)
     {
+        routes
+            .Tagged("Broadcasts", "What is live for everyone.")
+            .MapGet("/api/v1/public/broadcasts", async (LiveAudience audience, CancellationToken ct) =>
+                PlainJson.Answer(
+                    new PublicBroadcastsBody(await audience.ListPublicAsync(ct)),
+                    PlaybackBodyJson.Default.PublicBroadcastsBody
+                )
+            )
+            .AllowAnonymous()
+            .Describe("listPublicBroadcasts", "List the public broadcasts that are live")
+            .Returns<PublicBroadcastsBody>(200, "The newest 24.")
+            .WithExample("""{"broadcasts":[{"id":"launch-2026","title":"The launch","live_at":"2026-11-21T18:00:00Z","viewers":12}]}""");
         routes = routes.Tagged(
             "Private playback",
             "Tokens for the viewers of private videos, and the keys that sign them. docs/playback.md describes the tokens."
@@ -83,6 +104,13 @@ internal static class PlaybackRoutes
                 """
             )
             .Fails(Problems.Forbidden);
+        routes
+            .MapPost("/api/v1/streams/{streamId}/playback-tokens", IssueLiveAsync)
+            .RequireAuthorization()
+            .Describe("createLivePlaybackToken", "Create a token for a private live stream or channel")
+            .Note("With a channel's id, the token opens all its broadcasts and their recordings, except rehearsals.")
+            .Takes<PlaybackTokenRequest>("""{"expires_in":3600}""", optional: true)
+            .Returns<LiveTokenBody>(201, "The token.", $$"""{"token":"{{TokenExample}}","expires_at":"2025-01-17T11:00:00Z"}""");
         routes.MapSigningKeys();
     }
 
@@ -102,20 +130,61 @@ internal static class PlaybackRoutes
             return Problems.UnknownVideo.ToResult();
         }
 
-        if (Refuse(request) is { } refusal)
-        {
-            return refusal;
-        }
-
         if (video.OwnerId is not { } ownerId)
         {
             return Problems.Forbidden.ToResult("The video belongs to no account, and only the owner's keys can sign tokens.");
         }
 
+        return await SignAsync(ownerId, $"{video.Id}", request, signer, time, Respond, ct);
+
+        IResult Respond(string token, DateTimeOffset expiresAt)
+        {
+            var made = VideoAddresses.Of(video, http, $"?token={token}");
+            PlaybackTokenBody body = new(token, expiresAt, made.Playback, made.Poster, made.Storyboard);
+            return PlainJson.Answer(body, PlaybackBodyJson.Default.PlaybackTokenBody, statusCode: Status201Created);
+        }
+    }
+
+    private static async Task<IResult> IssueLiveAsync(
+        string streamId,
+        Caller caller,
+        PlaybackTokenRequest? request,
+        LiveAudience audience,
+        PlaybackSigner signer,
+        TimeProvider time,
+        CancellationToken ct
+    )
+    {
+        return
+            ChannelIds.IsChannelOrStream(streamId)
+            && await audience.OwnerOfAsync(streamId, ct) is { } ownerId
+            && (caller.IsAdmin || caller.UserId == ownerId)
+            ? await SignAsync(ownerId, streamId, request, signer, time, Respond, ct)
+            : Problems.UnknownStream.ToResult();
+
+        static IResult Respond(string token, DateTimeOffset expiresAt) =>
+            PlainJson.Answer(new LiveTokenBody(token, expiresAt), PlaybackBodyJson.Default.LiveTokenBody, statusCode: Status201Created);
+    }
+
+    private static async Task<IResult> SignAsync(
+        Guid ownerId,
+        string subject,
+        PlaybackTokenRequest? request,
+        PlaybackSigner signer,
+        TimeProvider time,
+        Func<string, DateTimeOffset, IResult> respond,
+        CancellationToken ct
+    )
+    {
+        if (Refuse(request) is { } refusal)
+        {
+            return refusal;
+        }
+
         var expires = time.GetUtcNow().ToUnixTimeSeconds() + (request?.ExpiresIn ?? DefaultSeconds);
         var token = await signer.SignAsync(
             ownerId,
-            new($"{video.Id}", expires)
+            new(subject, expires)
             {
                 MaxHeight = request?.MaxHeight,
                 Cidr = request?.Addresses is [_, ..] addresses ? [.. addresses.OfType<string>()] : null,
@@ -132,9 +201,7 @@ internal static class PlaybackRoutes
             );
         }
 
-        var made = VideoAddresses.Of(video, http, $"?token={token}");
-        PlaybackTokenBody body = new(token, DateTimeOffset.FromUnixTimeSeconds(expires), made.Playback, made.Poster, made.Storyboard);
-        return PlainJson.Answer(body, PlaybackBodyJson.Default.PlaybackTokenBody, statusCode: Status201Created);
+        return respond(token, DateTimeOffset.FromUnixTimeSeconds(expires));
     }
 
     private static ProblemResult? Refuse(PlaybackTokenRequest? request)

@@ -54,6 +54,9 @@ public sealed class AccessibilityTests(Platform platform)
         await CheckAsync(visitor.Page, "/usage", $"/watch/{video}/report");
 
         // Only now, because a stream without a broadcaster is soon given up.
+        var channel = (await account.PostAsync("/api/v1/channels", new { title = "Sunday match" })).GetProperty("id");
+        await CheckAsync(visitor.Page, $"/channels/{channel}");
+        await CheckAsync(visitor.Page, $"/live/{channel}");
         await CheckAsync(visitor.Page, $"/live/{(await TestStream.ProvisionedAsync(platform, account)).Id}");
         await visitor.PressAsync("Cancel the stream"); // it would hold a worker during the next test
         await visitor.ConfirmAsync();

@@ -19,7 +19,7 @@ public sealed class GoLiveTests(Platform platform)
         await owner.PressAsync("Go live");
         await ShowsAsync(".studio", "You are live.");
         await owner.VideoAsync("!video.paused && video.currentTime > 1");
-        await ShowsAsync(".readings", "Opus");
+        await ShowsAsync("[data-refresh=state]", "Opus");
 
         await owner.PressAsync("Screen");
         await page.WaitForFunctionAsync(

@@ -32,7 +32,7 @@ public sealed class LiveStreamTests(Platform platform)
         await owner.VideoAsync("!video.paused && video.currentTime > 1"); // the page starts it by itself
         await Assertions.Expect(page.Locator(".readings")).ToContainTextAsync("bit/s", new() { Timeout = Visitor.WithinMilliseconds });
         await Assertions.Expect(page.Locator("[data-key=WorkflowSucceeded]")).ToHaveClassAsync("done");
-        await stranger.PlayAsync();
+        await stranger.VideoAsync("video.muted && !video.paused && video.currentTime > 1");
 
         await owner.PressAsync("End the stream");
         await owner.ConfirmAsync();

@@ -15,6 +15,18 @@ internal sealed record TargetOwner(LiveHost Host, string Token, string Source, s
         return new(host, token, $"/streams/{id}", $"{pushUrl}".Split('/')[^1]);
     }
 
+    public static async Task<TargetOwner> OfChannelAsync(LiveHost host, string settings = """{"title":"Sunday"}""")
+    {
+        var token = (await host.AccountAsync()).Token;
+        var created = await host.SendAsync("POST", "/api/v1/channels", settings, token);
+        Assert.True(created.Status == 201, created.Text);
+        return new(host, token, $"{created.Headers.Location}", $"{created.Json.GetProperty("pushUrl")}".Split('/')[^1]);
+    }
+
+    /// <summary>Calls the channel's own route, or one below it.</summary>
+    public Task<Answer> CallAsync(string method, string below = "", string? body = null) =>
+        Host.SendAsync(method, Source + below, body, Token);
+
     public Task<Answer> SendAsync(string method, string target = "", object? body = null) =>
         Host.SendAsync(
             method,

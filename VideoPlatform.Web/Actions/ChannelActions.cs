@@ -1,0 +1,74 @@
+using Microsoft.AspNetCore.Mvc;
+using VideoPlatform.Web.Api;
+
+namespace VideoPlatform.Web.Actions;
+
+/// <summary>The forms of channels.</summary>
+internal static class ChannelActions
+{
+    public static string PathOf(string id) => $"/api/v1/channels/{Uri.EscapeDataString(id)}";
+
+    /// <param name="id">A stream's or a channel's.</param>
+    public static async Task<string> TokenAsync(PlatformApi api, string id, int hours)
+    {
+        var path = $"/api/v1/streams/{Uri.EscapeDataString(id)}/playback-tokens";
+        return (await api.SendAsync<IssuedPlaybackToken>(HttpMethod.Post, path, new { expires_in = hours * 3600 })).Token;
+    }
+
+    public static void MapChannelActions(this RouteGroupBuilder own)
+    {
+        own.MapPost("/channels", async (HttpContext context, PlatformApi api, [FromForm] string name) =>
+        {
+            var channel = await api.SendAsync<ChannelInfo>(HttpMethod.Post, "/api/v1/channels", new { title = name });
+            return context.Done("Created.", $"/channels/{channel.Id}");
+        });
+        own.MapPost("/channels/{id}", SaveAsync);
+        own.MapPost("/channels/{id}/rehearsal", async (HttpContext context, PlatformApi api, string id, [FromForm] bool rehearsal) =>
+        {
+            using var changed = await api.SendAsync(HttpMethod.Patch, PathOf(id), new { rehearsal });
+            return context.Done("Saved.");
+        });
+        own.MapPost("/channels/{id}/end", async (HttpContext context, PlatformApi api, string id) =>
+        {
+            using var ended = await api.SendAsync(HttpMethod.Post, $"{PathOf(id)}/end", null);
+            return context.Done("The stream has ended.");
+        });
+        own.MapPost("/channels/{id}/rotate-key", async (HttpContext context, PlatformApi api, string id) =>
+        {
+            using var rotated = await api.SendAsync(HttpMethod.Post, $"{PathOf(id)}/rotate-key", null);
+            return context.Done("The key was replaced.");
+        });
+        own.MapPost("/channels/{id}/delete", async (HttpContext context, PlatformApi api, string id) =>
+        {
+            using var deleted = await api.SendAsync(HttpMethod.Delete, PathOf(id), null);
+            return context.Done("Deleted.", "/live");
+        });
+        own.MapPost("/streams/{id}/share", async (HttpContext context, PlatformApi api, string id) =>
+            context.Give($"{context.Request.Scheme}://{context.Request.Host}/live/{id}?token={await TokenAsync(api, id, hours: 7 * 24)}")
+        );
+    }
+
+    private static async Task<IResult> SaveAsync(
+        HttpContext context,
+        PlatformApi api,
+        string id,
+        IFormCollection form,
+        [FromForm] int reconnect,
+        [FromForm] int slots
+    )
+    {
+        var settings = new
+        {
+            title = $"{form["title"]}",
+            visibility = $"{form["visibility"]}",
+            latency = form.ContainsKey("low") ? "low" : "normal",
+            passthrough = form.ContainsKey("passthrough"),
+            reconnectSeconds = reconnect,
+            slots,
+            playlistId = form["playlist"] is [{ Length: > 0 } playlist] ? playlist : null,
+            nextStartAt = form["next"] is [{ Length: > 0 } next] ? $"{next}Z" : null, // the page's script sends UTC too
+        };
+        using var changed = await api.SendAsync(HttpMethod.Patch, PathOf(id), settings);
+        return context.Done("Saved.");
+    }
+}

@@ -1,0 +1,45 @@
+// Follows a stream or a channel on a viewer's page. The status is cheap to poll; the page is fetched again only when it has changed.
+import type Hls from 'hls.js';
+import { refresh } from './parts.js';
+import { t } from './texts.js';
+
+interface Status {
+  title: string;
+  state: string;
+  startTime?: string;
+  viewers: number;
+  streamId?: string;
+}
+
+const pollEvery = 3000;
+const viewer = `${Math.floor(Math.random() * Number.MAX_SAFE_INTEGER)}`;
+const screen = document.querySelector('[data-live-status]') as HTMLElement;
+let announced: string | undefined;
+
+async function poll(): Promise<void> {
+  const video = screen.querySelector<HTMLVideoElement & { api?: Hls }>('hls-video');
+  const isPlaying = video?.paused === false && !video.ended;
+  const address = new URL(screen.dataset.liveStatus ?? '', location.href);
+  if (isPlaying) address.searchParams.set('viewer', viewer);
+  const response = await fetch(address, { signal: AbortSignal.timeout(10_000) });
+  if (response.status === 404) location.reload(); // it was deleted, taken down or made private
+  if (!response.ok) return;
+
+  const status: Status = await response.json();
+  const count = screen.querySelector('[data-viewers]');
+  if (count) count.textContent = t('{0} watching', status.viewers);
+  const announcement = `${status.title} ${status.startTime}`;
+  announced ??= announcement;
+  const isSameStream = status.streamId === screen.dataset.stream;
+  if (isSameStream && status.state === screen.dataset.state && announced === announcement) return;
+  if (isSameStream && status.state === 'recorded' && isPlaying && video.readyState > 2) return; // a viewer who is behind sees the end
+  if (await refresh()) announced = announcement;
+  if (!video?.isConnected) video?.api?.destroy();
+}
+
+async function follow(): Promise<void> {
+  await poll().catch(() => undefined);
+  setTimeout(follow, pollEvery);
+}
+
+void follow();

@@ -1,0 +1,172 @@
+namespace Lifecycle.Store.Live;
+
+public sealed record ChannelSettings(
+    string Title,
+    string Visibility = "unlisted",
+    string Latency = "normal",
+    int ReconnectSeconds = 60,
+    int Slots = 1,
+    bool Passthrough = true,
+    bool Rehearsal = false,
+    Guid? PlaylistId = null,
+    DateTime? NextStartAt = null
+);
+
+/// <param name="Refusal">Why the last push with the right key started no broadcast.</param>
+public sealed record LiveChannel(string Id, Guid OwnerId, Guid KeySalt, string? Refusal, DateTime CreatedAt, ChannelSettings Settings);
+
+/// <summary>Keeps channels. A channel is locked before its broadcast, so a change and a push never overlap.</summary>
+public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates streams)
+{
+    public const int MaxPerOwner = 20;
+
+    private const string Settings =
+        "title, visibility, latency, reconnect_seconds, slots, passthrough, is_rehearsal, playlist_id, next_start_at";
+    private const string Values = "$3, $4, $5, $6, $7, $8, $9, (select id from playlists where id = $10 and owner_id = $2), $11";
+    private const string Columns = $"id, owner_id, key_salt, refusal, created_at, {Settings}";
+
+    /// <returns><see langword="null"/> if the owner has <see cref="MaxPerOwner"/>.</returns>
+    public async Task<LiveChannel?> CreateAsync(Guid ownerId, ChannelSettings settings, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        await transaction.Connection.ExecuteAsync("select pg_advisory_xact_lock(hashtextextended($1, 0))", [$"channels of {ownerId}"], ct);
+        var insert = $"""
+            insert into channels (id, owner_id, {Settings})
+            select $1, $2, {Values} where (select count(*) from channels where owner_id = $2) < {MaxPerOwner}
+            """;
+        return await CommitAsync(transaction, "channel.create", insert, ValuesOf(ChannelIds.New(), ownerId, settings), ct);
+    }
+
+    public Task<LiveChannel?> FindAsync(string id, CancellationToken ct) =>
+        database.Source.FirstAsync($"select {Columns} from channels where id = $1", [id], Map, ct);
+
+    public Task<List<LiveChannel>> ListAsync(Guid ownerId, CancellationToken ct) =>
+        database.Source.ListAsync($"select {Columns} from channels where owner_id = $1 order by created_at desc", [ownerId], Map, ct);
+
+    public Task<bool> OwnsPlaylistAsync(Guid ownerId, Guid playlistId, CancellationToken ct) =>
+        database.Source.ScalarAsync<bool>("select true from playlists where id = $1 and owner_id = $2", [playlistId, ownerId], ct);
+
+    /// <summary>
+    /// A new visibility also applies to broadcasts that are no video yet. A rehearsal and a real broadcast never share a recording, so a
+    /// change between them ends the running one.
+    /// </summary>
+    public async Task<LiveChannel?> UpdateAsync(string id, Func<ChannelSettings, ChannelSettings> change, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (await LockAsync(transaction, id, ct) is not { } channel)
+        {
+            return null;
+        }
+
+        var settings = change(channel.Settings);
+        if (settings.Rehearsal != channel.Settings.Rehearsal)
+        {
+            await EndBroadcastAsync(transaction, id, settings.Rehearsal ? "A rehearsal has begun." : "The rehearsal is over.", ct);
+        }
+
+        await transaction.Connection.ExecuteAsync(
+            """
+            update streams s set metadata = metadata || jsonb_build_object('visibility', $2)
+            where channel_id = $1 and not is_rehearsal and metadata ->> 'visibility' <> $2
+                and not exists (select from videos where id = s.video_id)
+            """,
+            [id, settings.Visibility],
+            ct
+        );
+        const string Update = $"update channels set ({Settings}) = ({Values}) where id = $1";
+        return await CommitAsync(transaction, "channel.update", Update, ValuesOf(id, channel.OwnerId, settings), ct);
+    }
+
+    public async Task<LiveChannel?> RotateKeyAsync(string id, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        return await CommitAsync(transaction, "channel.rotate_key", "update channels set key_salt = default where id = $1", [id], ct);
+    }
+
+    /// <summary>Ends the running broadcast, if there is one.</summary>
+    public Task<LiveChannel?> EndAsync(string id, CancellationToken ct) =>
+        EndAndCommitAsync(id, "channel.end", "update channels set refusal = null where id = $1", ct);
+
+    /// <summary>Its broadcasts and their recordings stay.</summary>
+    public Task<LiveChannel?> DeleteAsync(string id, CancellationToken ct) =>
+        EndAndCommitAsync(id, "channel.delete", "delete from channels where id = $1", ct);
+
+    internal static Task<LiveChannel?> LockAsync(LifecycleTransaction transaction, string id, CancellationToken ct) =>
+        transaction.Connection.FirstAsync($"select {Columns} from channels where id = $1 for no key update", [id], Map, ct);
+
+    internal static Task<string?> RunningAsync(LifecycleTransaction transaction, string id, CancellationToken ct) =>
+        transaction.Connection.ScalarAsync<string>(
+            "select id from streams where channel_id = $1 and status not in ('COMPLETE', 'FAILED')",
+            [id],
+            ct
+        );
+
+    private static async Task<LiveChannel?> CommitAsync(
+        LifecycleTransaction transaction,
+        string action,
+        string sql,
+        object?[] values,
+        CancellationToken ct
+    )
+    {
+        var channel = await transaction.Connection.FirstAsync($"{sql} returning {Columns}", values, Map, ct);
+        if (channel is not null)
+        {
+            await transaction.AuditAsync(action, channel.Id, ct);
+            await transaction.CommitAsync(ct);
+        }
+
+        return channel;
+    }
+
+    private static object?[] ValuesOf(string id, Guid ownerId, ChannelSettings s) =>
+        [
+            id,
+            ownerId,
+            s.Title,
+            s.Visibility,
+            s.Latency,
+            s.ReconnectSeconds,
+            s.Slots,
+            s.Passthrough,
+            s.Rehearsal,
+            s.PlaylistId,
+            s.NextStartAt,
+        ];
+
+    private static LiveChannel Map(NpgsqlDataReader row) =>
+        new(
+            row.GetString(0),
+            row.GetGuid(1),
+            row.GetGuid(2),
+            row.GetNullable<string>(3),
+            row.GetDateTime(4),
+            new(
+                row.GetString(5),
+                row.GetString(6),
+                row.GetString(7),
+                row.GetInt32(8),
+                row.GetInt32(9),
+                row.GetBoolean(10),
+                row.GetBoolean(11),
+                row.GetNullable<Guid?>(12),
+                row.GetNullable<DateTime?>(13)
+            )
+        );
+
+    private async Task<LiveChannel?> EndAndCommitAsync(string id, string action, string sql, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        await LockAsync(transaction, id, ct);
+        await EndBroadcastAsync(transaction, id, "Ended by its owner.", ct);
+        return await CommitAsync(transaction, action, sql, [id], ct);
+    }
+
+    private async Task EndBroadcastAsync(LifecycleTransaction transaction, string id, string reason, CancellationToken ct)
+    {
+        if (await RunningAsync(transaction, id, ct) is { } streamId)
+        {
+            await streams.EndAsync(transaction, streamId, reason, ct);
+        }
+    }
+}
