@@ -219,6 +219,11 @@ public static class Problems
         503,
         "The service is temporarily unavailable. Try again after Retry-After seconds."
     );
+    public static readonly Problem InvalidReload = new(
+        "invalid-reload",
+        400,
+        "_HLS_msn or _HLS_part is missing, malformed or too far ahead."
+    );
     public static readonly Problem SegmentPending = new(
         "segment-pending",
         504,

@@ -24,9 +24,13 @@ public sealed record InputProblem(string Message, string Since);
 /// <param name="ClockDriftSeconds">Seconds that the broadcaster's clock has gained on the platform's since it connected. Absent for the
 /// first 20 s.</param>
 /// <param name="Problems">Gaps that were filled and settings that harm playback. Empty if the input is fine.</param>
+/// <param name="Renditions">The video renditions that viewers get now, best first.</param>
+/// <param name="Passthrough">Whether the first of them is the broadcaster's own video, without encoding.</param>
 public sealed record InputReport(
     PictureReport? Picture,
     SoundReport? Sound,
     double? ClockDriftSeconds,
-    IReadOnlyList<InputProblem> Problems
+    IReadOnlyList<InputProblem> Problems,
+    IReadOnlyList<string>? Renditions = null,
+    bool? Passthrough = null
 );

@@ -2,13 +2,37 @@ using Live.Ingest.Rtmp;
 
 namespace Live.Ingest.Relay;
 
-/// <summary>Passes the tags of a stream's publisher to its players. Players can come before a publisher, and stay after it.</summary>
-internal sealed class RelayedStream
+/// <summary>
+/// Passes the tags of a stream's publisher to its players, and keeps them while there is none. Players can come before a publisher, and
+/// stay after it.
+/// </summary>
+internal sealed class RelayedStream(TimeProvider time)
 {
+    private const int MaxEndedPushes = 8;
+
+    private static readonly TimeSpan _keptFor = TimeSpan.FromMinutes(2);
+
     private readonly Lock _gate = new();
     private readonly List<RtmpWriter> _players = [];
+
+    /// <summary>Players that have had the end of a push. ffmpeg reads no further, although it can stay connected for a while.</summary>
+    private readonly HashSet<RtmpWriter> _finished = [];
+    private readonly List<PushBacklog> _ended = [];
     private RtmpWriter? _publisher;
-    private StreamHeaders _headers = new();
+    private PushBacklog _backlog = new();
+    private long _endedAt;
+
+    /// <summary>Whether it has no client, and keeps nothing that a worker could still want.</summary>
+    public bool IsUnused
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _publisher is null && _players.Count == 0 && (_ended.Count == 0 || time.GetElapsedTime(_endedAt) > _keptFor);
+            }
+        }
+    }
 
     /// <summary>Publishers put this AMF string before their metadata. It addresses the server and is no part of the tag.</summary>
     private static ReadOnlySpan<byte> SetDataFrame => "\u0002\0\u000D@setDataFrame"u8;
@@ -24,33 +48,53 @@ internal sealed class RelayedStream
             }
 
             _publisher = client;
+            _ended.RemoveAll(push => push.WasPlayed); // the worker may have left because it refused the push
             SendToPlayers(ServerMessages.BroadcastStarted);
             return true;
         }
     }
 
-    public void AddPlayer(RtmpWriter client)
+    public void AddPlayer(RtmpWriter client, bool wantsBacklog)
     {
         lock (_gate)
         {
-            client.Send([.. ServerMessages.PlayStarted, .. _headers.Current()]);
+            if (!wantsBacklog)
+            {
+                _ended.Clear();
+                _backlog.Trim(0);
+            }
+
+            if (_ended is [var oldest, ..])
+            {
+                _ended.RemoveAt(0);
+                client.Send([.. ServerMessages.PlayStarted, .. oldest.Take(), .. ServerMessages.BroadcastEnded]);
+                return;
+            }
+
+            client.Send([.. ServerMessages.PlayStarted, .. _publisher is null ? [] : _backlog.Take()]);
             _players.Add(client);
         }
     }
 
-    /// <returns>Whether it was the last client.</returns>
-    public bool Remove(RtmpWriter client)
+    public void Remove(RtmpWriter client)
     {
         lock (_gate)
         {
             _players.Remove(client);
-            if (_publisher == client)
+            _finished.Remove(client);
+            if (_publisher != client)
             {
-                (_publisher, _headers) = (null, new());
-                SendToPlayers(ServerMessages.BroadcastEnded);
+                return;
             }
 
-            return _publisher is null && _players.Count == 0;
+            if (_backlog.Bytes > 0 && _ended.Count < MaxEndedPushes)
+            {
+                _ended.Add(_backlog);
+            }
+
+            (_publisher, _backlog, _endedAt) = (null, new(), time.GetTimestamp());
+            SendToPlayers(ServerMessages.BroadcastEnded);
+            _finished.UnionWith(_players);
         }
     }
 
@@ -69,7 +113,11 @@ internal sealed class RelayedStream
         RtmpMessage tag = new(type, ServerMessages.StreamId, message.Timestamp, body[prefix..]);
         lock (_gate)
         {
-            _headers.Observe(tag);
+            // It must fit into a player's own backlog, with room for what arrives meanwhile.
+            var (isPlayed, limit) = (_players.Count > _finished.Count, _publisher?.MaxBacklogBytes * 7 / 8 ?? 0);
+            _backlog.WasPlayed |= isPlayed;
+            _backlog.Add(tag);
+            _backlog.Trim(isPlayed ? 0 : limit - _ended.Sum(push => push.Bytes));
             SendToPlayers(tag);
         }
     }

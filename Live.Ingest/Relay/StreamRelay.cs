@@ -3,8 +3,8 @@ using Live.Ingest.Rtmp;
 
 namespace Live.Ingest.Relay;
 
-/// <summary>The streams of this process, by name. A stream exists while it has a publisher or a player.</summary>
-internal sealed class StreamRelay
+/// <summary>The streams of this process, by name. A stream exists while it has a publisher, a player or a backlog.</summary>
+internal sealed class StreamRelay(TimeProvider time)
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<string, RelayedStream> _streams = [];
@@ -28,7 +28,7 @@ internal sealed class StreamRelay
     }
 
     /// <summary>Adds a player if <paramref name="admit"/> allows it, and returns that decision.</summary>
-    public async Task<bool> PlayAsync(string name, RtmpWriter client, Func<Task<bool>> admit)
+    public async Task<bool> PlayAsync(string name, RtmpWriter client, Func<Task<bool>> admit, bool wantsBacklog = false)
     {
         TaskCompletionSource decided = new(TaskCreationOptions.RunContinuationsAsynchronously);
         _arriving[decided.Task] = name;
@@ -41,7 +41,7 @@ internal sealed class StreamRelay
 
             lock (_gate)
             {
-                Open(name).AddPlayer(client);
+                Open(name).AddPlayer(client, wantsBacklog);
                 return true;
             }
         }
@@ -56,12 +56,22 @@ internal sealed class StreamRelay
     {
         lock (_gate)
         {
-            if (_streams.TryGetValue(name, out var stream) && stream.Remove(client))
-            {
-                _streams.Remove(name);
-            }
+            _streams.GetValueOrDefault(name)?.Remove(client);
+            DropUnused();
         }
     }
 
-    private RelayedStream Open(string name) => _streams.TryGetValue(name, out var stream) ? stream : _streams[name] = new();
+    private void DropUnused()
+    {
+        foreach (var (name, _) in _streams.Where(stream => stream.Value.IsUnused))
+        {
+            _streams.Remove(name);
+        }
+    }
+
+    private RelayedStream Open(string name)
+    {
+        DropUnused();
+        return _streams.TryGetValue(name, out var stream) ? stream : _streams[name] = new(time);
+    }
 }

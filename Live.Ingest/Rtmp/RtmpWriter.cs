@@ -20,11 +20,13 @@ internal sealed class RtmpWriter(long maxBacklogBytes)
     /// <summary>Called once, if the backlog exceeds its limit. Nothing is queued afterwards, so the client never sees a gap.</summary>
     public required Action Overflowed { get; init; }
 
+    public static long SizeOf(RtmpMessage message) => EntryBytes + message.Body.Length;
+
     public void Send(params ReadOnlySpan<RtmpMessage> messages)
     {
         foreach (var message in messages)
         {
-            if (Interlocked.Add(ref _backlogBytes, EntryBytes + message.Body.Length) <= MaxBacklogBytes)
+            if (Interlocked.Add(ref _backlogBytes, SizeOf(message)) <= MaxBacklogBytes)
             {
                 _backlog.Writer.TryWrite(message);
             }
@@ -48,7 +50,7 @@ internal sealed class RtmpWriter(long maxBacklogBytes)
                 break;
             }
 
-            Interlocked.Add(ref _backlogBytes, -(EntryBytes + message.Body.Length));
+            Interlocked.Add(ref _backlogBytes, -SizeOf(message));
         }
     }
 

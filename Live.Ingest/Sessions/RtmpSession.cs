@@ -160,7 +160,7 @@ internal sealed class RtmpSession(
     private async Task<bool> PlayAsync(StreamClaim claim, CancellationToken ct)
     {
         // Not cancelled if the player leaves: Live.Api counts players, and needs a play-done for each that it has admitted.
-        var isAdmitted = await relay.PlayAsync(claim.StreamId, writer, () => AdmitAsync(claim, ct));
+        var isAdmitted = await relay.PlayAsync(claim.StreamId, writer, () => AdmitAsync(claim, ct), claim.WantsBacklog);
         deadline.ExpectPong();
         return isAdmitted;
     }

@@ -16,10 +16,14 @@ internal sealed class StreamClaim
         Publishes = publishes;
         StreamId = Name = parts[0];
         var query = QueryHelpers.ParseQuery(parts.ElementAtOrDefault(1));
+        WantsBacklog = query.ContainsKey("backlog");
         Key = !_callbackFields.Any(query.ContainsKey) && query.GetValueOrDefault("key") is [{ } key] ? key : "";
     }
 
     public bool Publishes { get; }
+
+    /// <summary>Whether a player first gets what no other one has received.</summary>
+    public bool WantsBacklog { get; }
 
     /// <summary>Must not be logged before Live.Api has accepted it: in a mistyped URL it contains the key.</summary>
     public string Name { get; }

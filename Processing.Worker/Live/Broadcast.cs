@@ -22,8 +22,6 @@ internal sealed class Broadcast(
     /// <summary>Minimum time between two messages to the owner about input problems, so that an unstable input sends few.</summary>
     private static readonly TimeSpan _tellsEvery = TimeSpan.FromSeconds(30);
 
-    private static readonly TimeSpan _undecodableAfter = TimeSpan.FromSeconds(10);
-
     private readonly CancellationTokenSource _over = new();
     private readonly CancellationTokenSource _ending = new();
     private string _told = "";
@@ -31,7 +29,6 @@ internal sealed class Broadcast(
     private long _seen;
     private int _generations;
     private volatile bool _isFlowing;
-    private long? _undecodedSince;
 
     public ClaimedSession Session => session;
 
@@ -46,26 +43,17 @@ internal sealed class Broadcast(
     /// <summary>Cancelled when the input must end: the stream was completed, or the broadcast reached its maximum length.</summary>
     public CancellationToken Ending => _ending.Token;
 
-    /// <param name="first">The connection's first generation, or <see langword="null"/> if this is the first.</param>
-    public Generation Next(Generation? first) => new(session, ++_generations, first);
+    public Generation Next() => new(session, ++_generations);
 
     /// <summary>Claims the slots, because media arrived that can be shown.</summary>
     public void TakeSlots() => slot.Take();
 
-    /// <summary>Notes that media arrived. If no segment has come of it for ten seconds, the input counts as missing.</summary>
-    /// <param name="hasSegments">True if the connection has produced a segment.</param>
-    public void Seen(bool hasSegments)
+    /// <summary>Notes that media arrived.</summary>
+    public void Seen()
     {
-        _undecodedSince = hasSegments ? null : _undecodedSince ?? time.GetTimestamp();
-        if (!IsUndecodable)
-        {
-            _isFlowing = true;
-            Volatile.Write(ref _seen, time.GetTimestamp());
-        }
+        _isFlowing = true;
+        Volatile.Write(ref _seen, time.GetTimestamp());
     }
-
-    /// <summary>True if media has arrived for ten seconds without producing a segment.</summary>
-    public bool IsUndecodable => _undecodedSince is { } since && time.GetElapsedTime(since) > _undecodableAfter;
 
     /// <summary>Notes that all received media was listed or given up.</summary>
     public void Flushed() => _isFlowing = false;

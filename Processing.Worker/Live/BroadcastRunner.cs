@@ -81,17 +81,10 @@ internal sealed partial class BroadcastRunner(
             }
 
             var ingest = broadcast.Ingest.BeginConnection();
-            var url = ring.Current ?? keys.PullUrlOf(session.StreamId, ingest);
+            // What a backup has received meanwhile is already in the recording.
+            var url = ring.Current ?? keys.PullUrlOf(session.StreamId, ingest) + (ring.IsPushed ? "&backlog=1" : "");
             var (end, detail) = await connections.RunAsync(broadcast, url, ring.Patience, folder, stop.Token, over);
             broadcast.Flushed();
-            if (end is GenerationEnd.Fruitless && broadcast.IsUndecodable)
-            {
-                (end, detail) = (
-                    GenerationEnd.InputRefused,
-                    "The input's video could not be decoded for 10 s. Set the encoder to H.264 with a key frame every 2 s, and restart it."
-                );
-            }
-
             if (
                 end is GenerationEnd.InputRefused or GenerationEnd.InputTooFast
                 && await StoreRetry.UntilDoneAsync(
@@ -108,8 +101,8 @@ internal sealed partial class BroadcastRunner(
             {
                 GenerationEnd.NoInput => ring.GaveNothing(),
                 GenerationEnd.StoreRefused => _refusedRest,
-                GenerationEnd.InputRefused or GenerationEnd.InputTooFast or GenerationEnd.EncoderFailed or GenerationEnd.Fruitless =>
-                    _refusedRest + ring.GaveNothing(),
+                GenerationEnd.InputRefused or GenerationEnd.InputTooFast or GenerationEnd.EncoderFailed => _refusedRest
+                    + ring.GaveNothing(),
                 _ => TimeSpan.Zero,
             };
             if (end != GenerationEnd.NoInput)

@@ -6,8 +6,8 @@ using VideoPlatform.Media.Live;
 namespace Processing.Worker.Live;
 
 /// <summary>
-/// Runs a connection to its end. In parallel, it records the input, encodes each generation and publishes the segments. When one of these
-/// ends, the input is ended and the remaining media is flushed within a timeout.
+/// Runs a connection to its end. In parallel, it records the input, encodes each generation and publishes the segments. When the input
+/// ends, the remaining media is flushed within a timeout.
 /// </summary>
 internal sealed partial class ConnectionRunner(
     FfmpegRunner ffmpeg,
@@ -71,7 +71,7 @@ internal sealed partial class ConnectionRunner(
         }
 
         var begun = time.GetTimestamp();
-        var first = broadcast.Next(null);
+        var first = broadcast.Next();
         var end = await RunAsync(broadcast, first, url, folder, puller.Output, buffer, bytes, stop, held);
         metrics.GenerationEnded(end.Why);
         Log.Ended(logger, broadcast.Session.StreamId, first.Index, end.Why, time.GetElapsedTime(begun).TotalSeconds, end.Detail);
@@ -122,14 +122,14 @@ internal sealed partial class ConnectionRunner(
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop, held); // ends the input
         using var giveUp = CancellationTokenSource.CreateLinkedTokenSource(held); // ends the encoder as well
         GenerationQueue generations = new(time);
-        EncoderProgress progress = new(time);
         InputFeed feed = new(url, generations);
-        broadcast.Report = () => feed.Report(progress.Plan, time.GetUtcNow());
         using InputRecorder recorder = new(first, objects, segments, time, held);
-        InputConnection connection = new(broadcast, feed, generations, recorder, progress, time);
+        EncoderSupervisor encoder = new(broadcast, generations, recorder, runner, folder, time, logger);
+        broadcast.Report = () => feed.Report(encoder.Plan, encoder.IsOverloaded, time.GetUtcNow());
+        InputConnection connection = new(broadcast, feed, recorder, time);
 
         var reading = connection.ReadAsync(input, buffer, bytes, ending.Token, held);
-        var encoding = EncodeAsync(giveUp.Token);
+        var encoding = encoder.RunAsync(first, giveUp.Token);
         (GenerationEnd Why, string Detail) end;
         try
         {
@@ -140,8 +140,7 @@ internal sealed partial class ConnectionRunner(
             await ending.CancelAsync();
         }
 
-        // The encoder gets time to finish its segments, unless it was the one that could not keep up.
-        giveUp.CancelAfter(end.Why is GenerationEnd.Overrun or GenerationEnd.OutputStalled ? TimeSpan.Zero : _flushWithin);
+        giveUp.CancelAfter(_flushWithin);
         try
         {
             await Task.WhenAll(reading, encoding); // also waits for the encoder if the input was refused
@@ -159,33 +158,19 @@ internal sealed partial class ConnectionRunner(
         }
 
         using var keep = held.Within(_flushWithin);
+        if (encoding.IsCanceled && end.Why != GenerationEnd.InputRefused)
+        {
+            await encoder.KeepUnshownAsync(keep.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
         await recorder.CompleteAsync(keep.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (end.Why is not (GenerationEnd.InputEnded or GenerationEnd.InputStalled or GenerationEnd.InputRefused))
         {
             // The input was not read during the flush. That time must not count as the broadcaster's absence.
-            broadcast.Seen(progress.HasSegments);
+            broadcast.Seen();
         }
 
-        return end.Why is GenerationEnd.EncoderFailed or GenerationEnd.OutputStalled && !progress.HasSegments
-            ? (GenerationEnd.Fruitless, end.Detail)
-            : end;
-
-        async Task<bool> EncodeAsync(CancellationToken ct)
-        {
-            var generation = first;
-            await foreach (var queue in generations.ReadAllAsync(ct))
-            {
-                progress.Began();
-                if (!await runner.RunAsync(generation, folder, queue, recorder, progress, ct))
-                {
-                    return false;
-                }
-
-                generation = broadcast.Next(first);
-            }
-
-            return true;
-        }
+        return end;
     }
 
     private static partial class Log

@@ -1,42 +1,68 @@
 using System.Threading.Channels;
+using Lifecycle.Contracts.Live;
+using Lifecycle.Store.Live;
 using Processing.Worker.Pool;
 using Processing.Worker.Tasks;
 using VideoPlatform.Media.Live;
 
 namespace Processing.Worker.Live;
 
-/// <summary>Probes a generation's input, and connects its encoder to the publisher.</summary>
+/// <summary>Plans a generation, and connects its encoder to the publisher.</summary>
 internal sealed partial class GenerationRunner(
     FfmpegRunner ffmpeg,
     SegmentPublisher publisher,
+    LiveSegments segments,
     PoolSlots slots,
     WorkerOptions options,
     TimeProvider time,
     ILogger<GenerationRunner> logger
 )
 {
-    /// <summary>Sets that can wait for the store. Beyond this the encoder is blocked, and the generation soon given up.</summary>
-    private const int MaxWaiting = 6;
+    /// <summary>Media that can wait for the store. Beyond this the encoder is blocked, and the generation soon given up.</summary>
+    private const double MaxWaitingSeconds = 12;
+
+    /// <summary>Few viewers could load more.</summary>
+    private const int MaxPassedKbps = 20_000;
+
+    public async Task<LivePlan> ProbeAsync(ClaimedSession session, EncoderQueue input, string work, CancellationToken ct) =>
+        LivePlan.Of(await new InputProbe(ffmpeg, time).ProbeAsync(input, work, ct)) with
+        {
+            IsLowLatency = session.IsLowLatency,
+            Threads = session.Slots,
+        };
+
+    public static bool CanPass(LivePlan probed, EncoderQueue input) =>
+        probed is { IsPlainAvc: true, HasAudio: true }
+        && input is { Parameters: not null, Kbps: <= MaxPassedKbps }
+        && LiveLadder.HasRungBelow(probed.Picture);
+
+    public async Task<LivePlan> PlanAsync(LivePlan probed, EncoderQueue input, bool mayPass, int cutbacks, CancellationToken ct)
+    {
+        LiveBudget budget = new(options.LivePreset, probed.Threads * slots.LivePixelsPerSecond, cutbacks);
+        return mayPass && CanPass(probed, input) && await input.Guard.TryPassAsync(ct)
+            ? LiveLadder.PassedThrough(probed, input.Kbps, budget)
+            : LiveLadder.Encoded(probed, budget);
+    }
+
+    public Task ConfirmAsync(ClaimedSession session, CancellationToken ct) =>
+        StoreRetry.UntilDoneAsync(within => segments.ConfirmAsync(session, within), time, ct);
 
     /// <returns>True if the input ended and everything is published, false if this worker no longer holds the session.</returns>
     public async Task<bool> RunAsync(
         Generation generation,
-        string folder,
+        LivePlan plan,
+        string work,
         EncoderQueue input,
         InputRecorder recorder,
-        EncoderProgress progress,
         CancellationToken ct
     )
     {
-        var firstAt = time.GetTimestamp();
-        if (await publisher.StartAsync(generation, firstAt, ct) is not { } origin)
+        if (await publisher.CloseOpenSegmentAsync(generation, ct) is not { } start)
         {
             return false;
         }
-        var work = FfmpegRunner.CreateWorkDir(folder);
-        var probed = await new InputProbe(ffmpeg, time).ProbeAsync(input, work, ct);
-        var plan = LivePlan.Of(probed, options.LivePreset, slots.LivePixelsPerSecond);
-        progress.Plan = plan;
+
+        var origin = start with { Now = start.Now - input.Age };
         Log.Planned(
             logger,
             generation.Session.StreamId,
@@ -44,12 +70,12 @@ internal sealed partial class GenerationRunner(
             plan.Picture.Height,
             plan.Rate.PerSecond,
             plan.HasAudio,
-            string.Join(' ', plan.Renditions.Select(each => each.Name))
+            string.Join(' ', plan.Renditions.Select(each => each.IsCopied ? $"{each.Name} (passed through)" : each.Name))
         );
 
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        var sets = Channel.CreateBounded<CutSegment[]>(MaxWaiting);
-        LiveEncoder encoder = new(ffmpeg, plan, work, TimeSpan.FromHours(options.LiveHoursMost + 1), progress);
+        var sets = Channel.CreateBounded<CutSegment[]>((int)(MaxWaitingSeconds / (plan.IsLowLatency ? LowLatency.PartSeconds : 2)));
+        LiveEncoder encoder = new(ffmpeg, plan, work, TimeSpan.FromHours(options.LiveHoursMost + 1));
         var encoding = encoder.RunAsync(input, origin.MediaMilliseconds, sets.Writer, stop.Token);
         try
         {

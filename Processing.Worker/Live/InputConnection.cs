@@ -3,17 +3,9 @@ using VideoPlatform.Media.Live;
 namespace Processing.Worker.Live;
 
 /// <summary>Reads a connection's input, and determines when and why the connection ends.</summary>
-internal sealed class InputConnection(
-    Broadcast broadcast,
-    InputFeed feed,
-    GenerationQueue generations,
-    InputRecorder recorder,
-    EncoderProgress progress,
-    TimeProvider time
-)
+internal sealed class InputConnection(Broadcast broadcast, InputFeed feed, InputRecorder recorder, TimeProvider time)
 {
     private static readonly TimeSpan _stalledAfter = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan _fruitlessAfter = TimeSpan.FromSeconds(12);
     private static readonly TimeSpan _watch = TimeSpan.FromMilliseconds(250);
 
     private readonly InputGauge _gauge = new(time);
@@ -28,12 +20,12 @@ internal sealed class InputConnection(
         {
             for (var read = first; read > 0; read = await input.ReadAsync(buffer, ending))
             {
-                _gauge.Add(read);
                 var recorded = feed.Add(buffer.AsSpan(0, read));
+                _gauge.Add(Math.Max(read, recorded.Length / 2)); // filled-in silence is stored too
                 if (feed.IsRunning)
                 {
                     broadcast.TakeSlots();
-                    broadcast.Seen(progress.HasSegments);
+                    broadcast.Seen();
                 }
 
                 _isHeld = true;
@@ -91,7 +83,7 @@ internal sealed class InputConnection(
             {
                 return (GenerationEnd.InputEnded, "");
             }
-            if (_gauge.SinceLast > _stalledAfter)
+            if (_gauge.CheckIdle() * _watch > _stalledAfter)
             {
                 return (_isHeld ? GenerationEnd.StoreBehind : GenerationEnd.InputStalled, "");
             }
@@ -102,14 +94,6 @@ internal sealed class InputConnection(
             if (_gauge.IsTooFast)
             {
                 return (GenerationEnd.InputTooFast, "The input exceeds the maximum of 50 Mbit/s. Lower the encoder's bit rate.");
-            }
-            if (generations.IsOverrun)
-            {
-                return (GenerationEnd.Overrun, "the encoder fell behind real time");
-            }
-            if (feed.IsRunning && progress.SinceLast > _fruitlessAfter)
-            {
-                return (GenerationEnd.OutputStalled, "");
             }
             await Task.WhenAny(timer.WaitForNextTickAsync(CancellationToken.None).AsTask(), reading, encoding);
         }

@@ -1,31 +1,27 @@
 namespace Processing.Worker.Live;
 
-/// <summary>Measures the input's bit rate and the time since its last data. The input's reader updates it, and watchers read it.</summary>
+/// <summary>Measures the input's bit rate and its pauses. The input's reader updates it, and one watcher reads it.</summary>
 internal sealed class InputGauge(TimeProvider time)
 {
-    private const double WindowSeconds = 5;
+    private const long MaxBytesPerSecond = 50_000_000 / 8;
 
-    private const long MaxBitsPerSecond = 50_000_000;
+    /// <summary>More than the ingest keeps for a worker that is late or slow, which then arrives in one burst.</summary>
+    private const long MaxExcessBytes = 48 << 20;
 
-    private long _windowBegan = time.GetTimestamp();
-    private long _windowBytes;
     private long _last = time.GetTimestamp();
-    private volatile bool _isTooFast;
+    private double _excessBytes;
+    private int _idleChecks;
 
-    public TimeSpan SinceLast => time.GetElapsedTime(Volatile.Read(ref _last));
+    public bool IsTooFast { get; private set; }
 
-    /// <summary>True if the input had more than 50 Mbit/s over five seconds. A burst after a pause is shorter.</summary>
-    public bool IsTooFast => _isTooFast;
+    /// <summary>Counts the checks since the last data. Unlike a clock, they stand still while this process gets no CPU time.</summary>
+    public int CheckIdle() => Interlocked.Increment(ref _idleChecks);
 
     public void Add(int bytes)
     {
-        Volatile.Write(ref _last, time.GetTimestamp());
-        _windowBytes += bytes;
-        var seconds = Math.Max(WindowSeconds, time.GetElapsedTime(_windowBegan).TotalSeconds);
-        _isTooFast |= _windowBytes * 8 / seconds > MaxBitsPerSecond; // a large excess is found before the window ends
-        if (seconds > WindowSeconds)
-        {
-            (_windowBegan, _windowBytes) = (_last, 0);
-        }
+        Volatile.Write(ref _idleChecks, 0);
+        _excessBytes = Math.Max(0, _excessBytes - (time.GetElapsedTime(_last).TotalSeconds * MaxBytesPerSecond)) + bytes;
+        _last = time.GetTimestamp();
+        IsTooFast |= _excessBytes > MaxExcessBytes;
     }
 }

@@ -13,8 +13,8 @@ internal sealed class InputRecorder : IDisposable
     /// <summary>About two seconds of the fastest accepted input.</summary>
     private const int MaxPieceBytes = 12 << 20;
 
-    /// <summary>Pieces that can wait for the store, besides the one being filled.</summary>
-    private const int MaxWaiting = 6;
+    /// <summary>Pieces that can wait for the store, besides the one being filled: about a minute.</summary>
+    private const int MaxWaiting = 20;
 
     private static readonly TimeSpan _pieceLasts = TimeSpan.FromSeconds(3);
 
@@ -25,6 +25,7 @@ internal sealed class InputRecorder : IDisposable
     private readonly Channel<Piece> _pieces = Channel.CreateBounded<Piece>(MaxWaiting);
     private readonly MemoryStream _filling = new();
     private readonly SemaphoreSlim _gate = new(1); // the input's reader writes, and the segment publisher flushes
+    private readonly TaskCompletionSource<bool> _isWanted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Piece? _last;
     private bool _isMute;
     private long _fillingSince;
@@ -58,27 +59,22 @@ internal sealed class InputRecorder : IDisposable
         }
     }
 
-    /// <summary>
-    /// Waits until everything written is recorded, or recording has ended. Does not wait before the first segments are listed, because
-    /// pieces need the generation's number.
-    /// </summary>
+    /// <summary>Says that the input is not refused. Pieces wait for this, and for nothing else of the encoder.</summary>
+    public void Accept() => _isWanted.TrySetResult(true);
+
+    /// <summary>Waits until everything written is recorded, or recording has ended.</summary>
     public async Task KeptAsync(CancellationToken ct)
     {
-        if (!_generation.Number.IsCompletedSuccessfully)
-        {
-            return;
-        }
-
         if (await CutRestAsync(ct) is { } last)
         {
             await Task.WhenAny(last.Noted.Task, Keeping).WaitAsync(ct);
         }
     }
 
-    /// <summary>Records the remaining input. Nothing is kept if the generation never got a number.</summary>
+    /// <summary>Records the remaining input. Nothing is kept of one that was never accepted.</summary>
     public async Task CompleteAsync(CancellationToken ct)
     {
-        _generation.EndsWithoutNumber(); // the encoder has ended, so no number will follow
+        _isWanted.TrySetResult(false);
         try
         {
             await CutRestAsync(ct);
@@ -119,34 +115,33 @@ internal sealed class InputRecorder : IDisposable
             return;
         }
 
+        await _pieces.Writer.WaitToWriteAsync(ct); // before the cut, so that a cancellation loses nothing
         var filled = _filling.GetBuffer();
         _last = new(filled[..whole], _isMute, new(TaskCreationOptions.RunContinuationsAsynchronously));
         var rest = filled[whole..(int)_filling.Length];
         _filling.SetLength(0);
         _filling.Write(rest);
         _fillingSince = _time.GetTimestamp();
-        try
-        {
-            await _pieces.Writer.WriteAsync(_last, ct);
-        }
-        catch (ChannelClosedException)
-        {
-            // Recording has ended. "Keeping" has the reason.
-        }
+        _pieces.Writer.TryWrite(_last); // fails if recording has ended. "Keeping" has the reason
     }
 
     private async Task KeepAsync(CancellationToken held)
     {
         try
         {
+            if (!await _isWanted.Task.WaitAsync(held))
+            {
+                return;
+            }
+
             var index = 0;
+            var number = await StoreRetry.UntilDoneAsync(ct => _segments.NextRecordingAsync(_generation.Session, ct), _time, held);
             await foreach (var piece in _pieces.Reader.ReadAllAsync(held))
             {
                 var key = _generation.KeyOf($"{(piece.IsMute ? RecordingJoiner.Mute : "input")}-{index++:D6}.ts");
                 await StoreRetry.PutAsync(_objects, key, piece.Content, _time, held);
                 if (
-                    await _generation.Number.WaitAsync(held) is not { } number
-                    || !await StoreRetry.UntilDoneAsync(
+                    !await StoreRetry.UntilDoneAsync(
                         ct => _segments.RecordAsync(_generation.Session, number, key, piece.Content.Length, ct),
                         _time,
                         held

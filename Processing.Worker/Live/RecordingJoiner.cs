@@ -20,10 +20,10 @@ internal sealed class RecordingJoiner(ObjectStore objects, FfmpegRunner ffmpeg, 
 
     public async Task<string> JoinAsync(IReadOnlyList<RecordedPiece> pieces, string folder, CancellationToken ct)
     {
-        var generations = pieces.GroupBy(piece => piece.Generation).OrderBy(generation => generation.Key).ToList();
+        var generations = pieces.GroupBy(piece => (piece.Generation, Path.GetDirectoryName(piece.Key))).ToList();
         var isMute = pieces.All(piece => piece.Key.Contains($"/{Mute}-"));
         scratch.Admit(BytesFor(generations, isMute));
-        var paths = generations.ConvertAll(generation => Path.Combine(folder, $"generation-{generation.Key}.ts"));
+        var paths = generations.Select((_, i) => Path.Combine(folder, $"generation-{i}.ts")).ToList();
         foreach (var (generation, path) in generations.Zip(paths))
         {
             await ConcatAsync(generation, path, ct);

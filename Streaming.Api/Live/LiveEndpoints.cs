@@ -15,8 +15,11 @@ internal sealed class LiveEndpoints(
     TimeProvider time
 )
 {
+    private const int MaxPartsAhead = 8;
+
     /// <summary>The gateway caches a playlist only while it is held, and clients must revalidate theirs.</summary>
     private static readonly Caching _playlist = new("no-cache", "0");
+    private static readonly Caching _awaitedPlaylist = new("public, max-age=2", "2");
     private static readonly Caching _privatePlaylist = new("private, no-cache", "0");
     private static readonly Caching _privateSegment = new("private, max-age=31536000, immutable", "0");
     private static readonly Caching _redirect = new("no-store", "0");
@@ -29,6 +32,8 @@ internal sealed class LiveEndpoints(
         const string Seekable = "`1`: list the whole length of a video that is still being processed, and wait for a missing segment.";
         ParameterDoc seekable = new("seekable", "query", Seekable, Values: ["1"]);
         ParameterDoc entitlement = new("entitlement", "query", "Required for live streams with restricted access.");
+        ParameterDoc sequence = new(BlockingReload.SequenceName, "query", "Low latency: wait up to 6 s for the segment with this number.");
+        ParameterDoc part = new(BlockingReload.PartName, "query", "Low latency: wait only for this part of that segment, from 0.");
         BodyDoc playlist = new("application/vnd.apple.mpegurl", typeof(string));
         var stream = routes.MapGroup($"/stream/{{id:{StreamIdConstraint.Name}}}");
         audience.Map(stream, entitlement);
@@ -45,8 +50,9 @@ internal sealed class LiveEndpoints(
         stream
             .MapRead("/manifest/{track}", MediaPlaylistAsync)
             .Describe("getMediaPlaylist", "Get a track's playlist")
-            .Reads(entitlement, StreamingDocument.Token, early, seekable)
-            .Returns(200, "The segments of a video, or the latest ones of a live stream.", playlist);
+            .Reads(entitlement, StreamingDocument.Token, early, seekable, sequence, part)
+            .Returns(200, "The segments of a video, or the latest ones of a live stream.", playlist)
+            .Fails(Problems.InvalidReload);
         stream
             .MapRead("/segment/{segmentId}", SegmentAsync)
             .Describe("getSegment", "Get a segment")
@@ -89,7 +95,9 @@ internal sealed class LiveEndpoints(
 
     private async Task MediaPlaylistAsync(HttpContext context)
     {
-        if (await PollAsync(context) is not var (view, grant))
+        var waits = BlockingReload.IsIn(context.Request.Query);
+        var reload = waits ? BlockingReload.Parse(context.Request.Query) : null;
+        if (await (waits ? AwaitPlaylistAsync(context, reload) : PollAsync(context)) is not var (view, grant))
         {
             return;
         }
@@ -97,7 +105,7 @@ internal sealed class LiveEndpoints(
         // A player that has the live playlist when the recording becomes ready can play it to its end.
         await (
             view is { NotReady: { } problem, Stream.IsSwept: false } ? problem.ExecuteAsync(context)
-            : view.FindPlaylist(context.TrackName(), grant) is { } playlist ? SendAsync(context, view, playlist, grant)
+            : view.FindPlaylist(context.TrackName(), grant) is { } playlist ? SendAsync(context, view, playlist, grant, reload)
             : Problems.UnknownTrack.ToResult().ExecuteAsync(context)
         );
     }
@@ -126,6 +134,11 @@ internal sealed class LiveEndpoints(
     /// </summary>
     private async ValueTask<ServedObject?> FindAsync(HttpContext context, LiveStream stream, LiveView view, SegmentId id)
     {
+        if (id.Version == PartWindow.Version)
+        {
+            return view.Timeline.Parts.Find(id) ?? await AwaitPartAsync(stream, view, id, context.RequestAborted);
+        }
+
         if (view.Timeline.Find(id) is { } known)
         {
             return known;
@@ -140,6 +153,38 @@ internal sealed class LiveEndpoints(
         return view.Timeline.IsBefore(id) && await catalogue.FindAsync(stream.Id, id, context.RequestAborted) is { } stored
             ? new(stored)
             : null;
+    }
+
+    /// <summary>Waits for the part of a preload hint, or for one that another replica has listed a moment ago.</summary>
+    private static async Task<ServedObject?> AwaitPartAsync(LiveStream stream, LiveView permitted, SegmentId id, CancellationToken ct)
+    {
+        var view = (await stream.RecentAsync(ct)).Value;
+        if (view is { Edge: not null } && id.Index <= view.Timeline.Parts.NewestNumber + MaxPartsAhead)
+        {
+            view = (await stream.WaitAsync(later => later.Timeline.Parts.NewestNumber >= id.Index, ct)).Value;
+        }
+
+        return view?.Stream.Private == permitted.Stream.Private ? view?.Timeline.Parts.Find(id) : null;
+    }
+
+    /// <summary>Checks access before the wait and after it. A stream with normal latency ignores the request's directives.</summary>
+    private async ValueTask<(LiveView View, PlaybackGrant? Grant)?> AwaitPlaylistAsync(HttpContext context, BlockingReload? reload)
+    {
+        metrics.Polled();
+        var stream = streams.Open(context.RouteValue("id"));
+        var permitted = await PermittedAsync(context, await stream.RecentAsync(context.RequestAborted));
+        if (permitted?.View is not { Edge: not null } view)
+        {
+            return permitted;
+        }
+
+        if (reload is null || reload.IsTooFarAheadOf(view))
+        {
+            await Problems.InvalidReload.ToResult().ExecuteAsync(context);
+            return null;
+        }
+
+        return await PermittedAsync(context, await stream.WaitAsync(reload.IsMetBy, context.RequestAborted));
     }
 
     /// <summary>Reads the current state for a playlist, or returns <see langword="null"/> if a response was sent.</summary>
@@ -183,12 +228,17 @@ internal sealed class LiveEndpoints(
         return null;
     }
 
-    private Task SendAsync(HttpContext context, LiveView view, ServedText text, PlaybackGrant? grant) =>
-        TextAnswer.SendAsync(context, text, (view.Stream.Entitlement is null ? CachingOf(view) : _privatePlaylist).For(grant));
+    private Task SendAsync(HttpContext context, LiveView view, ServedText text, PlaybackGrant? grant, BlockingReload? reload = null) =>
+        TextAnswer.SendAsync(context, text, (view.Stream.Entitlement is null ? CachingOf(view, reload) : _privatePlaylist).For(grant));
 
     /// <summary>Lets the gateway use the answer up to the end of the current second, if the hold lasts that long.</summary>
-    private Caching CachingOf(LiveView view)
+    private Caching CachingOf(LiveView view, BlockingReload? reload)
     {
+        if (reload is not null)
+        {
+            return reload.IsSharedIn(view) ? _awaitedPlaylist : _playlist;
+        }
+
         var second = time.GetUtcNow().ToUnixTimeSeconds();
         return view.IsHeldThrough(second) ? _playlist with { GatewaySeconds = $"@{second}" } : _playlist;
     }

@@ -11,6 +11,9 @@ internal static class LivePresentation
     /// <summary>Segments shorter than half the target duration do not count for the peak bit rate (RFC 8216, 4.1).</summary>
     private const long MinForPeak = TargetSeconds * 1_000_000L / 2;
 
+    /// <summary>Finished segments whose parts are listed.</summary>
+    private const int SegmentsWithParts = 3;
+
     public static Presentation Of(LiveStreamRow stream, LiveTimeline timeline)
     {
         if (timeline.Kept is not [.., { Generation: var newest }])
@@ -18,16 +21,19 @@ internal static class LivePresentation
             return new(PresentationKind.Live, TargetSeconds, stream.HasEnded, []);
         }
 
+        var edge = timeline.Parts.EdgeAfter(timeline.Kept[^1]);
         var tracks = timeline.Generations.Prepend(newest).SelectMany(generation => generation.Tracks).DistinctBy(track => track.Name);
         return new(PresentationKind.Live, TargetSeconds, stream.HasEnded, [.. tracks.Select(track => track.Row).Select(Present)])
         {
             Query = Entitlement.Query(stream.Entitlement),
+            Edge = edge,
         };
 
         PresentedTrack Present(LiveTrackRow row)
         {
             var (peak, average) = Rate(timeline, newest.IndexFor(row.Name, row.IsVideo));
-            return new(row.Name, row.Codecs, peak, average, SegmentsOf(timeline, row))
+            var segments = SegmentsOf(timeline, row, hasParts: edge is not null);
+            return new(row.Name, row.Codecs, peak, average, stream.HasEnded ? segments : segments.Concat(OpenSegmentOf(timeline, row)))
             {
                 Video = row.IsVideo ? new(row.Width ?? 0, row.Height ?? 0, row.FrameRate) : null,
                 Audio = row.IsVideo ? null : new("Audio", "und", Channels: 2, IsDefault: true),
@@ -36,7 +42,7 @@ internal static class LivePresentation
         }
     }
 
-    private static IEnumerable<PresentedSegment> SegmentsOf(LiveTimeline timeline, LiveTrackRow track)
+    private static IEnumerable<PresentedSegment> SegmentsOf(LiveTimeline timeline, LiveTrackRow track, bool hasParts)
     {
         foreach (var (sequence, generation, begins, files) in timeline.Kept.TakeLast(timeline.Window.Length))
         {
@@ -46,9 +52,42 @@ internal static class LivePresentation
                 Period = generation.Earlier,
                 FollowsDiscontinuity = begins && generation.Earlier > 0,
                 CapturedAt = files[index].At,
+                Parts =
+                    hasParts && sequence > timeline.Kept[^1].Sequence - SegmentsWithParts
+                        ? PartsOf(timeline, sequence, generation.Tracks[index].Row)
+                        : null,
             };
         }
     }
+
+    private static IEnumerable<PresentedSegment> OpenSegmentOf(LiveTimeline timeline, LiveTrackRow track)
+    {
+        if (timeline.Parts.Newest?.File is not { } newest || newest.Sequence <= timeline.Kept[^1].Sequence)
+        {
+            yield break;
+        }
+
+        var generation = timeline.Generations.Last(each => each.Number == newest.Generation);
+        var played = generation.Tracks[generation.IndexFor(track.Name, track.IsVideo)].Row;
+        yield return new(new(generation.Number, played.Name, (int)newest.Sequence), 0)
+        {
+            Period = generation.Earlier,
+            FollowsDiscontinuity = generation.Number != timeline.Kept[^1].Generation.Number,
+            CapturedAt = timeline.Parts.Of(newest.Sequence, generation.Number, played.Name).First().File.At,
+            Parts = PartsOf(timeline, newest.Sequence, played),
+            IsOpen = true,
+        };
+    }
+
+    private static PresentedPart[] PartsOf(LiveTimeline timeline, long sequence, LiveTrackRow track) =>
+        [
+            .. from part in timeline.Parts.Of(sequence, track.Generation, track.Name)
+            select new PresentedPart(
+                new(PartWindow.Version, track.Name, part.Number),
+                part.File.Seconds,
+                part.IsIndependent || !track.IsVideo
+            ),
+        ];
 
     /// <summary>The peak is the encoder's limit, or the measured peak if that is higher. The average is measured.</summary>
     private static (long Peak, long Average) Rate(LiveTimeline timeline, int index)

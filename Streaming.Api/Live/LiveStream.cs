@@ -97,7 +97,7 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
             );
         if (
             PollRate.IsHigh
-            && last is { NotReady: null, Stream: { HasEnded: false, Entitlement: null, Private: null } }
+            && last is { NotReady: null, Edge: null, Stream: { HasEnded: false, Entitlement: null, Private: null } }
             && !last.IsHeldThrough(reading.Time.GetUtcNow().ToUnixTimeSeconds())
         )
         {
@@ -105,13 +105,14 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
         }
 
         var changes = await TryAsync(within => reading.Catalogue.ReadAsync(id, timeline.Position, within), ct);
-        if (changes is { Segments: [], Tracks: [] } && changes.Stream == last?.Stream)
+        if (changes is { Segments: [], Parts: [], Tracks: [] } && changes.Stream == last?.Stream)
         {
             return last; // keeps its rendered playlists
         }
 
         var view = changes is null ? null : Apply(changes, timeline, window);
         _view = view;
+        Interlocked.Exchange(ref _change, NewChange()).SetResult();
         changed(this);
         return view;
     }
@@ -143,7 +144,7 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
 
         return new(
             changes.Stream,
-            changes.Stream.IsSwept ? LiveTimeline.Begin(window, LiveStart.Beginning) : timeline.With(changes.Segments, changes.Tracks),
+            changes.Stream.IsSwept ? LiveTimeline.Begin(window, LiveStart.Beginning) : timeline.With(changes),
             reading.Metrics
         );
     }

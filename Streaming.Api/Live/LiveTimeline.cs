@@ -54,6 +54,8 @@ internal sealed class LiveTimeline(long window, LiveStart start, TimelineSegment
 
     public LiveGeneration[] Generations => generations;
 
+    public PartWindow Parts { get; private init; } = PartWindow.Empty;
+
     /// <summary>The segments that playlists list.</summary>
     public ReadOnlyMemory<TimelineSegment> Window { get; } = kept.AsMemory(FirstOf(kept, window));
 
@@ -61,14 +63,16 @@ internal sealed class LiveTimeline(long window, LiveStart start, TimelineSegment
     public LivePosition Position =>
         new(
             kept is [.., var last] ? last.Sequence : start.After.Sequence,
-            generations is [.., var newest] ? newest.Number : start.After.Generation
+            generations is [.., var newest] ? newest.Number : start.After.Generation,
+            Parts.NewestNumber
         );
 
     public static LiveTimeline Begin(int windowSeconds, LiveStart start) => new(windowSeconds * 1_000_000L, start, [], []);
 
     /// <exception cref="KeyNotFoundException">The writer has not stored all tracks of a segment.</exception>
-    public LiveTimeline With(IReadOnlyList<LiveSegmentRow> newSegments, IReadOnlyList<LiveTrackRow> newTracks)
+    public LiveTimeline With(LiveChanges changes)
     {
+        var (_, newSegments, newParts, newTracks) = changes;
         List<LiveGeneration> all = [.. generations];
         foreach (var group in newTracks.GroupBy(track => track.Generation))
         {
@@ -95,7 +99,10 @@ internal sealed class LiveTimeline(long window, LiveStart start, TimelineSegment
             all.RemoveAll(generation => generation.Number < oldest.Generation.Number);
         }
 
-        return new(window, start, [.. segments], [.. all]);
+        return new(window, start, [.. segments], [.. all])
+        {
+            Parts = Parts.With(newParts, segments is [.., var closed] ? closed.Sequence + 1 : 0),
+        };
     }
 
     /// <returns><see langword="null"/> if it is not kept here.</returns>

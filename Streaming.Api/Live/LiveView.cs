@@ -28,6 +28,9 @@ internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, Live
 
     public LiveTimeline Timeline => timeline;
 
+    /// <summary><see langword="null"/> unless the stream has low latency.</summary>
+    public LiveEdge? Edge => _presentation.Value.Edge;
+
     /// <summary>Why there is no playlist, or <see langword="null"/> if there is one.</summary>
     public ProblemResult? NotReady { get; } =
         stream.IsOpen && timeline.Kept.Length > 0

@@ -97,6 +97,7 @@ public static class HlsWriter
 
         var text = new StringBuilder(Head(presentation, track.Segments.First(), iFrames is not null));
         int? period = null;
+        PresentedPart? newest = null;
         foreach (var segment in track.Segments)
         {
             text.Append(segment.FollowsDiscontinuity ? "#EXT-X-DISCONTINUITY\n" : "");
@@ -107,12 +108,22 @@ public static class HlsWriter
                 text.Append(segment.CapturedAt is { } at ? $"#EXT-X-PROGRAM-DATE-TIME:{at:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}\n" : "");
             }
 
+            foreach (var part in segment.Parts ?? [])
+            {
+                text.Append(LowLatencyTags.Part(newest = part, presentation));
+            }
+
+            if (segment.IsOpen)
+            {
+                break;
+            }
+
             text.Append($"#EXTINF:{segment.Seconds:0.000000},\n");
             text.Append(iFrames is null ? "" : $"#EXT-X-BYTERANGE:{segment.KeyFrameBytes}@0\n");
             text.Append($"../segment/{segment.Id}{presentation.Query}\n");
         }
 
-        return text.Append(presentation.HasEnded ? "#EXT-X-ENDLIST\n" : "").ToString();
+        return text.Append(presentation.HasEnded ? "#EXT-X-ENDLIST\n" : LowLatencyTags.End(presentation, track, newest)).ToString();
     }
 
     private static string Head(Presentation presentation, PresentedSegment first, bool iFrames)
@@ -123,8 +134,9 @@ public static class HlsWriter
         position += left > 0 ? $"#EXT-X-DISCONTINUITY-SEQUENCE:{left}\n" : "";
         return presentation.Kind switch
         {
-            // The shortest hold-back that is allowed. Blocking reload would promise the next segment within it, but an input can pause.
-            PresentationKind.Live => $"{Header}{Independent}{position}#EXT-X-SERVER-CONTROL:HOLD-BACK={3 * presentation.TargetSeconds}.0\n",
+            // The shortest hold-back that is allowed.
+            PresentationKind.Live => $"{Header}{Independent}{position}#EXT-X-SERVER-CONTROL:HOLD-BACK={3 * presentation.TargetSeconds}.0"
+                + (presentation.Edge is null ? "\n" : LowLatencyTags.Control),
             // Without EXT-X-START, players begin a playlist that has no end near its last segment.
             PresentationKind.Early => $"{Header}{position}#EXT-X-PLAYLIST-TYPE:EVENT\n#EXT-X-START:TIME-OFFSET=0\n{Independent}",
             _ => $"{Header}{position}#EXT-X-PLAYLIST-TYPE:VOD\n{(iFrames ? "#EXT-X-I-FRAMES-ONLY\n" : Independent)}",

@@ -33,6 +33,9 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
     /// <summary>The rendition that players should start with, if it is not the usual one.</summary>
     public string? FirstVariant { get; init; }
 
+    /// <summary>Set for Low-Latency HLS.</summary>
+    public LiveEdge? Edge { get; init; }
+
     /// <summary>Returns what a viewer's token allows, with the token in every address.</summary>
     public Presentation For(PlaybackGrant grant) =>
         this with
@@ -113,4 +116,17 @@ public readonly record struct PresentedSegment(SegmentId Id, double Seconds, lon
     public bool FollowsDiscontinuity { get; init; }
 
     public DateTime? CapturedAt { get; init; }
+
+    /// <summary>Only near the end of a stream with low latency.</summary>
+    public IReadOnlyList<PresentedPart>? Parts { get; init; }
+
+    /// <summary>Whether only its first parts exist.</summary>
+    public bool IsOpen { get; init; }
 }
+
+public sealed record PresentedPart(SegmentId Id, double Seconds, bool IsIndependent);
+
+/// <summary>The newest part of a stream, which is the same in all tracks.</summary>
+/// <param name="Sequence">The media sequence number of its segment.</param>
+/// <param name="Part">Its index in that segment.</param>
+public sealed record LiveEdge(long Sequence, int Part);

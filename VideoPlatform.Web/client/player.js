@@ -9,6 +9,7 @@ import { cues } from './player/cues.ts';
 import { isEarly, seekable } from './player/early.ts';
 import { failures } from './player/failures.js';
 import { keys } from './player/keys.js';
+import { latency } from './player/latency.ts';
 import { moments } from './player/moments.ts';
 import { next } from './player/next.ts';
 import { position } from './player/position.js';
@@ -40,6 +41,7 @@ function prepare(player) {
   quality(player, video);
   cues(player, video);
   seekable(video);
+  latency(video);
   beacon(player, video);
   if (video.autoplay) startsAlone(video, () => show('muted'));
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Bench;
+using Bench.Latency;
 using Bench.Quality;
 
 // ./bench/run NAME [--quick] runs one benchmark and prints its figures. The last line is NAME RATIO.
@@ -15,6 +16,7 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["segments"] = SegmentsBench.RunAsync,
     ["private"] = PrivateBench.RunAsync,
     ["live"] = LiveBench.RunAsync,
+    ["latency"] = LatencyBench.RunAsync,
     ["upload"] = UploadBench.RunAsync,
     ["status"] = StatusBench.RunAsync,
     ["search"] = SearchBench.RunAsync,

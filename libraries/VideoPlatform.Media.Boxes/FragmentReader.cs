@@ -64,7 +64,10 @@ internal sealed class FragmentReader(Stream stream, bool isLive = false)
                 each.Duration,
                 each.IsSync,
                 mdat.Slice(each.Offset - moof.Length, each.Size)
-            ));
+            )
+            {
+                Composition = each.Composition,
+            });
 
     /// <param name="moof">With its header. What follows it can be incomplete.</param>
     public static List<RunEntry> Entries(ReadOnlyMemory<byte> moof)

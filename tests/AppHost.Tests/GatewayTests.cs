@@ -344,6 +344,30 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
     }
 
     [Theory]
+    [InlineData("manifest/480p?_HLS_msn=7&_HLS_part=#", 2)]
+    [InlineData("manifest/480p?_HLS_msn=07&_HLS_part=#", 4)]
+    [InlineData("manifest/480p?token=one&_HLS_msn=7&_HLS_part=#", 4)]
+    [InlineData("segment/v0-480p-0000#.m4s", 2)]
+    [InlineData("segment/v0-480p-0000#.m4s?token=one", 4)]
+    public async Task Equal_requests_of_low_latency_share_a_response_unless_they_have_a_token(string route, int passed)
+    {
+        var arrived = 0;
+        gateway.Handler = (_, context) =>
+        {
+            Interlocked.Increment(ref arrived);
+            context.Response.Headers["X-Accel-Expires"] = "30";
+            return context.Response.WriteAsync($"{context.Request.Path}{context.Request.QueryString}");
+        };
+        var template = $"/stream/show-{Guid.NewGuid():N}/{route}";
+        foreach (var path in "1212".Select(part => template.Replace('#', part)))
+        {
+            Assert.Equal(path, await gateway.Http.GetStringAsync(path, Ct));
+        }
+
+        Assert.Equal(passed, arrived);
+    }
+
+    [Theory]
     [InlineData("seekable=1")]
     [InlineData("token=one&seekable=1")]
     public async Task A_pending_segment_is_asked_of_one_replica_and_not_cached(string query)

@@ -56,3 +56,6 @@ grant select (id, owner_id, public_key) on signing_keys to streaming_api;
 -- The triggers that keep totals run with the owner's rights. No service may call their functions, or attach them to a table of its own.
 revoke execute on all functions in schema public from public;
 grant execute on function hold_playlists, want_segment to streaming_api;
+
+grant select, insert, delete on live_parts to processing_worker;
+grant select on live_parts to streaming_api;

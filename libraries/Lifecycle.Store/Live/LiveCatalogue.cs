@@ -66,13 +66,14 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
         await using var connection = await database.Source.OpenConnectionAsync(ct);
 
         // The order matters, because each query sees at least what the previous one saw. So an ended stream has all its segments, and each
-        // segment has its tracks.
+        // segment has its parts and tracks.
         await using NpgsqlBatch batch = new(connection)
         {
             BatchCommands =
             {
                 Command(StreamSql, streamId),
                 Command(SegmentsSql, streamId, after.Sequence),
+                Command(LiveParts.LaterSql, streamId, after.Part, LowLatency.ServedParts),
                 Command(TracksSql, streamId, after.Generation),
             },
         };
@@ -86,8 +87,14 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
         await reader.NextResultAsync(ct);
         var segments = await reader.ListAsync(MapSegment, ct);
         await reader.NextResultAsync(ct);
-        return new(stream, segments, await reader.ListAsync(MapTrack, ct));
+        var parts = await reader.ListAsync(row => new LivePartRow(row.GetInt32(8), row.GetBoolean(9), MapSegment(row)), ct);
+        await reader.NextResultAsync(ct);
+        return new(stream, segments, parts, await reader.ListAsync(MapTrack, ct));
     }
+
+    /// <returns>The number of the stream's newest part, or -1.</returns>
+    public Task<int> NewestPartAsync(string streamId, CancellationToken ct) =>
+        database.Source.ScalarAsync<int>($"select {LiveParts.Newest}", [streamId], ct);
 
     /// <returns>The object with this id, or <see langword="null"/> if there is none or it was removed.</returns>
     public Task<StoredObject?> FindAsync(string streamId, SegmentId id, CancellationToken ct) =>
@@ -139,7 +146,7 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
         );
     }
 
-    private static LiveSegmentRow MapSegment(NpgsqlDataReader row) =>
+    internal static LiveSegmentRow MapSegment(NpgsqlDataReader row) =>
         new(row.GetInt64(0), row.GetString(1), row.GetInt32(2), MapObject(row, 3), row.GetDouble(6), row.GetDateTime(7));
 
     private static LiveTrackRow MapTrack(NpgsqlDataReader row) =>

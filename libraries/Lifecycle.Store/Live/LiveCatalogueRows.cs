@@ -6,7 +6,8 @@ namespace Lifecycle.Store.Live;
 /// <summary>A reader's position in a stream.</summary>
 /// <param name="Sequence">The sequence number of the last segment that was read.</param>
 /// <param name="Generation">The last generation whose tracks were read.</param>
-public sealed record LivePosition(long Sequence, int Generation)
+/// <param name="Part">The number of the last part that was read.</param>
+public sealed record LivePosition(long Sequence, int Generation, int Part = -1)
 {
     public static LivePosition Nothing { get; } = new(-1, -1);
 }
@@ -55,6 +56,15 @@ public sealed record LiveTrackRow(
 /// <param name="At">When its first sample arrived.</param>
 public sealed record LiveSegmentRow(long Sequence, string Track, int Generation, StoredObject Object, double Seconds, DateTime At);
 
+/// <param name="Number">Counts the parts of the whole stream.</param>
+/// <param name="File">Has the sequence number of the part's segment.</param>
+public sealed record LivePartRow(int Number, bool IsIndependent, LiveSegmentRow File);
+
 /// <param name="Segments">Ordered by sequence number, with all tracks of each.</param>
 /// <param name="Tracks">Ordered by generation: video before audio, best first.</param>
-public sealed record LiveChanges(LiveStreamRow Stream, IReadOnlyList<LiveSegmentRow> Segments, IReadOnlyList<LiveTrackRow> Tracks);
+public sealed record LiveChanges(
+    LiveStreamRow Stream,
+    IReadOnlyList<LiveSegmentRow> Segments,
+    IReadOnlyList<LivePartRow> Parts,
+    IReadOnlyList<LiveTrackRow> Tracks
+);

@@ -30,7 +30,17 @@ public sealed record SegmentSet(
     IReadOnlyList<LiveSegment> Segments,
     long StartMilliseconds,
     long EndMilliseconds
-);
+)
+{
+    /// <summary>With low latency, the next part of all tracks. Segments come only with the part that completes them.</summary>
+    public IReadOnlyList<LiveSegment> Parts { get; init; } = [];
+
+    /// <summary>Whether the parts begin with a key frame.</summary>
+    public bool IsIndependent { get; init; }
+
+    /// <summary>Whether the segments only join parts that are listed already.</summary>
+    public bool AddsNoMedia { get; init; }
+}
 
 /// <param name="Now">The database's clock, on which the generation's times are based.</param>
 /// <param name="MediaMilliseconds">The start of the generation's media, after everything that is listed.</param>
@@ -39,6 +49,11 @@ public sealed record GenerationStart(DateTimeOffset Now, long MediaMilliseconds)
 /// <summary>Stores the encoder's segments and the recorded input. The session's lease fences both.</summary>
 public sealed class LiveSegments(LifecycleDatabase database, StreamTransitions moves)
 {
+    private const string InsertSql = """
+        insert into live_segments (stream_id, sequence, generation, track, object_key, bytes, sha256, duration, program_date_time)
+        select $1, $2, $3, * from unnest($4::text[], $5::text[], $6::bigint[], $7::text[], $8::float8[], $9::timestamptz[])
+        """;
+
     /// <summary>
     /// Reads where a new generation starts. This stays valid until its first set, because one lease writes one generation at a time.
     /// </summary>
@@ -68,13 +83,20 @@ public sealed class LiveSegments(LifecycleDatabase database, StreamTransitions m
             return null;
         }
 
+        if (set.Parts is [var part, ..] && await LiveParts.GenerationOfNewestAsync(connection, stream.Id, part.Key, ct) is { } repeated)
+        {
+            return repeated;
+        }
+
+        var first = set.Segments.Concat(set.Parts).First();
+
         // Prefers the same track. The last set may not have it, because the ladder can change between generations.
         var last = await connection.FirstAsync(
             """
             select sequence, generation, object_key, program_date_time + make_interval(secs => duration) from live_segments
             where stream_id = $1 order by sequence desc, (track = $2) desc limit 1
             """,
-            [stream.Id, set.Segments[0].Track],
+            [stream.Id, first.Track],
             row => new
             {
                 Sequence = row.GetInt64(0),
@@ -84,19 +106,19 @@ public sealed class LiveSegments(LifecycleDatabase database, StreamTransitions m
             },
             ct
         );
-        if (last?.Key == set.Segments[0].Key)
+        if (last?.Key == first.Key)
         {
             return last.Generation;
         }
 
         var generation = set.Generation ?? session.Generation + 1;
+        if ((set.Generation is null || set.AddsNoMedia) && set.StartMilliseconds < session.MediaMilliseconds)
+        {
+            throw new InvalidDataException($"Media from {set.StartMilliseconds} ms on has already been listed.");
+        }
+
         if (set.Generation is null)
         {
-            if (set.StartMilliseconds < session.MediaMilliseconds)
-            {
-                throw new InvalidDataException($"Media from {set.StartMilliseconds} ms on has already been listed.");
-            }
-
             await InsertTracksAsync(transaction, stream.Id, generation, set.Tracks, ct);
         }
 
@@ -111,29 +133,53 @@ public sealed class LiveSegments(LifecycleDatabase database, StreamTransitions m
 
         // Each generation reads the clock again, but times must not go back from one generation to the next.
         var sequence = last is null ? 0 : last.Sequence + 1;
-        var shift = last is { } before && before.End > set.Segments[0].StartsAt ? before.End - set.Segments[0].StartsAt : TimeSpan.Zero;
-        await connection.ExecuteAsync(
-            """
-            insert into live_segments (stream_id, sequence, generation, track, object_key, bytes, sha256, duration, program_date_time)
-            select $1, $2, $3, * from unnest($4::text[], $5::text[], $6::bigint[], $7::text[], $8::float8[], $9::timestamptz[])
-            """,
-            [
-                stream.Id,
-                sequence,
-                generation,
-                set.Segments.Select(segment => segment.Track).ToArray(),
-                set.Segments.Select(segment => segment.Key).ToArray(),
-                set.Segments.Select(segment => segment.Bytes).ToArray(),
-                set.Segments.Select(segment => segment.Sha256).ToArray(),
-                set.Segments.Select(segment => segment.Duration).ToArray(),
-                set.Segments.Select(segment => (segment.StartsAt + shift).UtcDateTime).ToArray(),
-            ],
-            ct
-        );
-        await TellAsync(transaction, stream, ct);
+        var shift = last is { } before && before.End > first.StartsAt ? before.End - first.StartsAt : TimeSpan.Zero;
+        if (set.Parts.Count > 0)
+        {
+            await connection.ExecuteAsync(
+                LiveParts.InsertSql,
+                [stream.Id, sequence, generation, .. ColumnsOf(set.Parts, shift), set.IsIndependent],
+                ct
+            );
+        }
+
+        if (set.Segments.Count > 0)
+        {
+            await connection.ExecuteAsync(InsertSql, [stream.Id, sequence, generation, .. ColumnsOf(set.Segments, shift)], ct);
+            await TellAsync(transaction, stream, ct);
+        }
+
         await transaction.CommitAsync(ct);
         return generation;
     }
+
+    /// <summary>Confirms a stream whose input is recorded, although no segment could be made of it yet.</summary>
+    /// <returns><see langword="false"/> if another worker holds the session or it has ended.</returns>
+    public async Task<bool> ConfirmAsync(ClaimedSession claimed, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (await StreamTransitions.LockHeldAsync(transaction, claimed, ct) is not var (stream, _))
+        {
+            return false;
+        }
+
+        await TellAsync(transaction, stream, ct);
+        await transaction.CommitAsync(ct);
+        return true;
+    }
+
+    /// <summary>Reads the parts after the last segment, oldest first.</summary>
+    public async Task<IReadOnlyList<LiveSegmentRow>> OpenPartsAsync(ClaimedSession claimed, CancellationToken ct) =>
+        await database.Source.ListAsync(LiveParts.OpenSql, [claimed.StreamId], LiveCatalogue.MapSegment, ct);
+
+    /// <summary>Returns the number under which a new connection is recorded.</summary>
+    public async Task<int> NextRecordingAsync(ClaimedSession claimed, CancellationToken ct) =>
+        1
+        + await database.Source.ScalarAsync<int>(
+            "select coalesce(max(generation), 0) from live_recordings where stream_id = $1",
+            [claimed.StreamId],
+            ct
+        );
 
     /// <summary>Stores a piece of the recorded input. The call is idempotent.</summary>
     /// <returns><see langword="false"/> if another worker holds the session or it has ended.</returns>
@@ -157,6 +203,16 @@ public sealed class LiveSegments(LifecycleDatabase database, StreamTransitions m
         await transaction.CommitAsync(ct);
         return true;
     }
+
+    private static object[] ColumnsOf(IReadOnlyList<LiveSegment> files, TimeSpan shift) =>
+        [
+            files.Select(file => file.Track).ToArray(),
+            files.Select(file => file.Key).ToArray(),
+            files.Select(file => file.Bytes).ToArray(),
+            files.Select(file => file.Sha256).ToArray(),
+            files.Select(file => file.Duration).ToArray(),
+            files.Select(file => (file.StartsAt + shift).UtcDateTime).ToArray(),
+        ];
 
     private async Task TellAsync(LifecycleTransaction transaction, LockedStream stream, CancellationToken ct)
     {

@@ -21,6 +21,10 @@ public sealed record ClaimedSession(
 
     /// <summary>A channel's own <see cref="StreamOptions.ResumeWithinSeconds"/>.</summary>
     public int? ReconnectSeconds { get; init; }
+
+    public bool IsLowLatency { get; init; }
+
+    public bool AllowsPassthrough { get; init; }
 }
 
 /// <summary>The slots that a worker can offer to live sessions.</summary>
@@ -39,10 +43,11 @@ public sealed record SessionHeartbeat(StreamStatus Status, TimeSpan? Away, TimeS
 /// <summary>Claims, renews and ends live sessions. Locks the stream before the session.</summary>
 public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitions moves)
 {
+    /// <summary>A session takes fewer slots than it has reserved if no worker has offered them all for two seconds.</summary>
     private const string FirstDue = """
         select stream_id from live_sessions
-        where (state = 'reserved' and run_after <= now() - $2 and slots <= $1)
-           or (state = 'encoding' and lease_until < now() - $2 and slots <= $1)
+        where ($1 > 0 and state in ('reserved', 'encoding') and case state when 'reserved' then run_after else lease_until end
+                <= now() - $2 - case when slots > $1 then interval '2 s' else interval '0' end)
            or (state = 'recording' and run_after <= now() and (lease_until is null or lease_until < now()) and $3 > 0)
         order by state = 'recording', run_after limit 1
         """;
@@ -81,11 +86,13 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
         var claimed = await connection.FirstAsync(
             """
             update live_sessions s set state = $2, lease_token = nextval('lease_tokens'), lease_until = now() + $3, worker_id = $4,
-                input_at = case when input_at is null or is_failing then input_at else now() end
+                input_at = case when input_at is null or is_failing then input_at else now() end,
+                slots = least(s.slots, greatest($5, 1))
             from streams where stream_id = $1 and streams.id = stream_id
-            returning lease_token, slots, attempt, input_at is not null, ingest_endpoints::text, publisher_ingest, reconnect_seconds
+            returning lease_token, slots, attempt, input_at is not null, ingest_endpoints::text, publisher_ingest, reconnect_seconds,
+                metadata ->> 'latency' ilike 'low' is true, metadata ->> 'passthrough' ilike 'false' is not true
             """,
-            [streamId, LiveSessionLifecycle.Table.NameOf(next), LiveSessionLifecycle.Lease, workerId],
+            [streamId, LiveSessionLifecycle.Table.NameOf(next), LiveSessionLifecycle.Lease, workerId, room.LiveSlots],
             row => new ClaimedSession(
                 streamId,
                 next,
@@ -100,6 +107,8 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
             {
                 Ingest = row.GetString(5),
                 ReconnectSeconds = row.GetNullable<int?>(6),
+                IsLowLatency = row.GetBoolean(7),
+                AllowsPassthrough = row.GetBoolean(8),
             },
             ct
         );

@@ -9,15 +9,12 @@ public sealed record SlotReservation(bool Reserved, string? Refusal);
 /// <summary>Reserves slots of the pool for live sessions, never more than the online workers have.</summary>
 public static class LiveSlots
 {
-    /// <summary>The slots of one session. It encodes only as much as one slot can process in real time.</summary>
-    public const int PerSession = 1;
-
     /// <summary>An arbitrary constant that identifies this advisory lock.</summary>
     private const long AdvisoryLock = 0x56_50_4c_49_56_45; // "VPLIVE"
 
     /// <summary>
     /// Reserves slots for a locked stream's session, once, and again if it was parked. The limits are the pool's slots without those kept
-    /// for videos, and the owner's share.
+    /// for videos, and the owner's share. A stream whose metadata asks for several slots gets as many as these allow.
     /// </summary>
     public static async Task<SlotReservation> ReserveAsync(
         LifecycleTransaction transaction,
@@ -53,7 +50,8 @@ public static class LiveSlots
             return new(false, null);
         }
 
-        if (held + PerSession > slots - (slots > 2 ? options.VideoSlots : 0))
+        var (free, share) = (slots - (slots > 2 ? options.VideoSlots : 0) - held, (int)(slots * options.OwnerShare) - own);
+        if (free < 1)
         {
             return new(
                 false,
@@ -62,20 +60,22 @@ public static class LiveSlots
             );
         }
 
-        if (own > 0 && own + PerSession > (int)(slots * options.OwnerShare))
+        if (own > 0 && share < 1)
         {
             return new(false, $"Your live streams already use your share of the pool: {own} of {slots} slots. End one of them first.");
         }
 
         await connection.ExecuteAsync(
             """
-            insert into live_sessions (stream_id, state, slots) values ($1, $2, $3)
-            on conflict (stream_id) do update set state = $4, run_after = now() where live_sessions.state = 'parked'
+            insert into live_sessions (stream_id, state, slots)
+            select id, $2, least($3, coalesce(substring(metadata ->> 'slots' from '^[1-9][0-9]?$')::int, 1)) from streams where id = $1
+            on conflict (stream_id) do update set state = $4, run_after = now(), slots = excluded.slots
+            where live_sessions.state = 'parked'
             """,
             [
                 streamId,
                 LiveSessionLifecycle.Table.InitialName(LiveSessionTrigger.Provisioned),
-                PerSession,
+                Math.Clamp(share, 1, free),
                 LiveSessionLifecycle.Table.NameAfter(LiveSessionState.Parked, LiveSessionTrigger.PushedAgain),
             ],
             ct

@@ -36,6 +36,7 @@ public sealed partial class LiveStreamCleanup(
         foreach (var streamId in await RunningAsync(ct))
         {
             await TrimAsync(streamId, ct);
+            await TrimPartsAsync(streamId, ct);
         }
     }
 
@@ -77,6 +78,27 @@ public sealed partial class LiveStreamCleanup(
         }
     }
 
+    private async Task TrimPartsAsync(string streamId, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        var keys = await transaction.Connection.ListAsync(
+            $"""
+            delete from live_parts where stream_id = $1
+                and number < least({LiveParts.Newest} - $2, (select min(number) + $3 from live_parts where stream_id = $1))
+            returning object_key
+            """,
+            [streamId, 2 * LowLatency.ServedParts, MaxTrimmed],
+            row => row.GetString(0),
+            ct
+        );
+        if (keys.Count > 0 && await DeletionHold.AllowsAsync(transaction.Connection, ct))
+        {
+            await transaction.Connection.AllowIdleAsync(ct);
+            await objects.DeleteAsync(keys, ct);
+            await transaction.CommitAsync(ct);
+        }
+    }
+
     /// <returns><see langword="false"/> if no stream is due, or a backup is running.</returns>
     private async Task<bool> SweepNextAsync(CancellationToken ct)
     {
@@ -104,6 +126,7 @@ public sealed partial class LiveStreamCleanup(
         await transaction.Connection.ExecuteAsync(
             """
             with segments as (delete from live_segments where stream_id = $1),
+            parts as (delete from live_parts where stream_id = $1),
             tracks as (delete from live_tracks where stream_id = $1),
             recordings as (delete from live_recordings where stream_id = $1)
             update live_sessions set swept_at = now(), sweeps = sweeps + 1 where stream_id = $1

@@ -20,6 +20,12 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
     /// <summary>Each half of a segment starts with half of the VBV buffer, so that <see cref="MaxBandwidth"/> holds.</summary>
     public bool IsHalf { get; init; }
 
+    /// <summary>Whether a live rendition has the times and key frames of the input, which is passed through beside it.</summary>
+    public bool FollowsSource { get; init; }
+
+    /// <summary>Whether x264 holds no frames back.</summary>
+    public bool IsLowLatency { get; init; }
+
     public static EncoderProfile ForFile(MediaSettings settings) => new(settings.Threads, settings.SegmentSeconds, 1.5, null);
 
     /// <summary>A slot is one core. The buffer is short, to keep segments of 2 s near the rate in the playlist.</summary>
@@ -51,7 +57,10 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
     /// <param name="stream">The rendition's index, if its output has several.</param>
     public IEnumerable<string> Video(RenditionPlan rendition, double frameRate, OutputColours colours, int? stream = null)
     {
-        var groups = LiveFrames is { } frames ? $"-bf 0 -g {frames} -keyint_min {frames}" : "-g 9999";
+        var groups =
+            FollowsSource ? $"-bf 0 -g 9999 -force_key_frames source -fps_mode passthrough -enc_time_base 1/{VideoPlan.Timescale}"
+            : LiveFrames is { } frames ? $"-bf 0 -g {frames} -keyint_min {frames}"
+            : "-g 9999";
         var options =
             $"-pix_fmt {rendition.Encoding.PixelFormat} -c:v {rendition.Encoding.Codec} -threads {Threads} {groups}"
             + $" {CodecOptions(rendition, frameRate)}"
@@ -67,7 +76,12 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
         var maxRate = bitrate is { } average ? (long)(average * PeakOfAverage) : rendition.MaxKbps * 1000L;
         var bits = (long)(maxRate * BufferSeconds);
         var capped = $"{rate} -maxrate {maxRate} -bufsize {bits}{(IsHalf ? $" -rc_init_occupancy {bits / 2}" : "")} -forced-idr 1";
-        var timing = LiveFrames is null ? $"fps={(int)Math.Round(frameRate * 1000)}/1000" : "rc-lookahead=10";
+        var fps = $"fps={(int)Math.Round(frameRate * 1000)}/1000";
+        var lookahead = IsLowLatency ? "rc-lookahead=0:sync-lookahead=0:mbtree=0:sliced-threads=1:force-cfr=1" : "rc-lookahead=10";
+        var timing =
+            LiveFrames is null ? fps
+            : FollowsSource ? $"{fps}:{lookahead}"
+            : lookahead;
         return codec switch
         {
             "libx264" => $"-preset {preset} -profile:v high -level:v {rendition.Level} {capped}"

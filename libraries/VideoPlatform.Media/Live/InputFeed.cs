@@ -14,6 +14,9 @@ internal sealed class InputFeed(string url, GenerationQueue generations)
     /// <summary>The tables of a transport stream normally come ten times a second.</summary>
     private const int MaxWithoutTables = 8 << 20;
 
+    /// <summary>Frames from one read. A few bytes with wild timestamps can ask for a lot of silence.</summary>
+    private const int MaxFramesPerRead = 200_000;
+
     private readonly IInputReader _reader = LiveArguments.IsTransportStream(url) ? new TransportStreamReader() : new FlvReader();
     private readonly TrackRule _rule = new();
     private readonly ClockDrift _drift = new(generations.Time);
@@ -28,6 +31,8 @@ internal sealed class InputFeed(string url, GenerationQueue generations)
     private TransportStream? _recorded;
     private TransportStream? _shown;
     private EncoderQueue? _queue;
+    private TrackStart? _parameters;
+    private int _frames;
     private long _recordedFrom;
     private long _shownFrom;
 
@@ -54,7 +59,7 @@ internal sealed class InputFeed(string url, GenerationQueue generations)
             _came.Add(bytes);
             if (_reader.IsKnown == false)
             {
-                _unchanged = generations.Begin();
+                _unchanged = generations.Begin(null);
                 return Pass(_came.Waiting);
             }
 
@@ -83,8 +88,7 @@ internal sealed class InputFeed(string url, GenerationQueue generations)
         }
         finally
         {
-            (_unchanged ?? _queue)?.Complete(); // otherwise the encoder would wait for more input
-            generations.Complete();
+            generations.Complete(); // otherwise the encoder would wait for more input
         }
 
         return _recorded?.Take() ?? [];
@@ -92,16 +96,18 @@ internal sealed class InputFeed(string url, GenerationQueue generations)
 
     /// <param name="plan"><see langword="null"/> before the input was probed.</param>
     /// <param name="now">The worker's clock.</param>
-    public InputReport? Report(LivePlan? plan, DateTimeOffset now) =>
-        _unchanged is null ? _rule.Health.Report(plan, _drift.Seconds, now) : null;
+    public InputReport Report(LivePlan? plan, bool isOverloaded, DateTimeOffset now) =>
+        _rule.Health.Report(plan, _drift.Seconds, now, isOverloaded);
 
-    /// <summary>
-    /// Reads all complete messages, unless the encoder's queue is overrun: a few bytes with wild timestamps can ask for a lot of silence.
-    /// </summary>
     private void ReadAll()
     {
-        while (_queue is not { IsOverrun: true } && _reader.Next() is { } message)
+        for (_frames = 0; _reader.Next() is { } message; )
         {
+            if (_frames > MaxFramesPerRead)
+            {
+                throw new InputRefusedException("The input's timestamps are invalid. Restart the encoder.");
+            }
+
             _rule.Add(message);
             Mux();
         }
@@ -113,7 +119,7 @@ internal sealed class InputFeed(string url, GenerationQueue generations)
         {
             if (output is TrackStart start)
             {
-                Begin(start.Picture, start.Sound, start.At);
+                Begin(start, start.At);
             }
             else
             {
@@ -123,11 +129,11 @@ internal sealed class InputFeed(string url, GenerationQueue generations)
         PassShown();
     }
 
-    private void Begin(PictureCoding picture, SoundCoding sound, long at)
+    private void Begin(TrackStart parameters, long at)
     {
         PassShown();
-        _queue?.Complete();
-        (_queue, _shown, _shownFrom) = (generations.Begin(), new(picture.StreamType, sound.StreamType), at);
+        var (picture, sound, _) = _parameters = parameters;
+        (_queue, _shown, _shownFrom) = (generations.Begin(parameters), new(picture.StreamType, sound.StreamType), at);
         _last.AsSpan().Fill(-1);
         if (_recorded is null)
         {
@@ -137,15 +143,21 @@ internal sealed class InputFeed(string url, GenerationQueue generations)
 
     private void Write(TrackFrame frame)
     {
+        _frames++;
         if (!frame.IsAgain)
         {
             var (decoded, presented) = (Math.Max(0, frame.Decode - _recordedFrom), Math.Max(0, frame.Presentation - _recordedFrom));
             _recorded!.Write(frame.IsPicture, decoded, presented, frame.IsKey, frame.Data);
         }
 
-        if (!frame.IsPicture && frame.Decode < _shownFrom)
+        if (frame.IsPicture)
         {
-            return; // late sound that belongs to the previous generation
+            ChooseGeneration(frame);
+        }
+
+        if (_queue!.IsComplete || (!frame.IsPicture && frame.Decode < _shownFrom))
+        {
+            return; // viewers wait for a key frame, or it is late audio that belongs to the previous generation
         }
 
         ref var last = ref _last[frame.IsPicture ? 0 : 1];
@@ -153,18 +165,35 @@ internal sealed class InputFeed(string url, GenerationQueue generations)
         _shown!.Write(frame.IsPicture, last, Math.Max(last, frame.Presentation - _shownFrom), frame.IsKey, frame.Data);
     }
 
+    private void ChooseGeneration(TrackFrame frame)
+    {
+        if (!_queue!.Guard.Admits(frame))
+        {
+            PassShown();
+            _queue.Complete();
+        }
+
+        if (frame.IsKey && (_queue.IsComplete || generations.WantsNext))
+        {
+            var hadFault = _queue.Guard.HasInterrupted;
+            Begin(_parameters!, frame.Decode);
+            _queue.Guard.Admits(frame, isFault: hadFault); // so that an unsteady input does not restart the encoder at each key frame
+        }
+    }
+
     private void PassShown()
     {
         if (_shown?.Take() is { Length: > 0 } shown)
         {
-            _queue!.Add(shown);
+            _queue!.Add(shown, (double)_last.Min() / TrackClock.Second);
         }
     }
 
     private byte[] Pass(ReadOnlySpan<byte> bytes)
     {
         var came = bytes.ToArray();
-        _unchanged!.Add(came);
+        _unchanged = _unchanged!.IsComplete || generations.WantsNext ? generations.Begin(null) : _unchanged;
+        _unchanged.Add(came);
         return came;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
     /// <summary>Parameter sets come with each key frame at the latest.</summary>
     private static readonly TimeSpan _most = TimeSpan.FromSeconds(8);
 
-    private static readonly MediaSettings _limits = new() { StallTimeoutSeconds = 5 };
+    private static readonly MediaSettings _limits = new() { StallTimeoutSeconds = 60 };
 
     /// <param name="folder">For the probed file. ffprobe's user must have access.</param>
     public async Task<IMediaAnalysis> ProbeAsync(EncoderQueue input, string folder, CancellationToken ct)
@@ -25,11 +25,10 @@ internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
         await using FileStream file = new(path, FileMode.Create, FileAccess.Write, FileShare.Read);
         List<byte[]> read = [];
         Av1Remuxer remuxer = new();
-        var begun = time.GetTimestamp();
         for (var until = _first; ; until += _first)
         {
-            var isWhole = false;
-            while (!isWhole && time.GetElapsedTime(begun) < until)
+            var (isWhole, begun) = (false, time.GetTimestamp()); // the time that ffprobe takes does not count against the input
+            while (!isWhole && time.GetElapsedTime(begun) < _first)
             {
                 if (file.Length < MaxBytes && await input.NextAsync(ct) is { } bytes)
                 {
@@ -61,7 +60,7 @@ internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
         {
             return await new SourceProbe(ffmpeg, _limits, folder, niceness: 0).ProbeAsync(path, format, ct);
         }
-        catch (MediaFailureException failure) when (failure.Failure.Category is not FailureCategory.Storage)
+        catch (MediaFailureException failure) when (failure.Failure.Category is not (FailureCategory.Storage or FailureCategory.Timeout))
         {
             return null;
         }

@@ -19,6 +19,11 @@ internal static class LiveArguments
     /// <summary>Length of a fragment, which is the delay that it adds to a segment.</summary>
     private const int FragmentMicroseconds = 200_000;
 
+    private const int LowLatencyFragmentMicroseconds = 30_000;
+
+    /// <summary>Keeps the input's times and key frames, and every second frame above 30 a second.</summary>
+    private const string AtMost30 = "select='key+gte(t-prev_selected_t,0.025)'";
+
     private const string RecordedAudio = "-c:a aac -b:a 192k -ar 48000 -ac 2";
 
     /// <summary>Debian's CA file. On other systems the TLS library uses its own default.</summary>
@@ -74,7 +79,7 @@ internal static class LiveArguments
             .. FfmpegArguments.BitExact,
             .. (
                 $"-avoid_negative_ts disabled -output_ts_offset {OffsetSeconds} -use_editlist 0 -max_interleave_delta 2000000"
-                + $" -flush_packets 1 -f mp4 -frag_duration {FragmentMicroseconds}"
+                + $" -flush_packets 1 -f mp4 -frag_duration {(plan.IsLowLatency ? LowLatencyFragmentMicroseconds : FragmentMicroseconds)}"
                 + " -movflags +empty_moov+default_base_moof+separate_moof+frag_discont+skip_trailer"
             ).Split(' '),
             output,
@@ -123,13 +128,13 @@ internal static class LiveArguments
             .. $"-c:v copy {(needsAudio ? RecordedAudio : "-an")} -f matroska {output}".Split(' '),
         ];
 
-    /// <summary>Everything runs in one thread, because a slot is one core.</summary>
-    public static IEnumerable<string> Input(string name, string protocol, string format = "mpegts") =>
+    /// <summary>A slot is one core, so there is one thread for each.</summary>
+    public static IEnumerable<string> Input(string name, string protocol, string format = "mpegts", int threads = 1) =>
         [
             .. _quiet,
             .. (
                 $"-protocol_whitelist {protocol} -format_whitelist {format} -f {format} -probesize 1000000 -analyzeduration 1000000"
-                + " -threads 1 -filter_complex_threads 1"
+                + $" -threads {threads} -filter_complex_threads {threads}"
             ).Split(' '),
             .. FfmpegArguments.BoundedPictures,
             "-i",
@@ -140,10 +145,11 @@ internal static class LiveArguments
     {
         List<string> graph = [];
         var deinterlace = plan.Picture.Interlaced ? "bwdif=mode=send_frame:parity=auto:deint=interlaced," : "";
-        var from = $"[0:v:0]{deinterlace}fps=fps={plan.Rate}:start_time=0,";
-        foreach (var (i, rendition) in plan.Renditions.Index())
+        var from = plan.PassesThrough ? $"[0:v:0]{AtMost30}," : $"[0:v:0]{deinterlace}fps=fps={plan.Rate}:start_time=0,";
+        foreach (var (i, rendition) in plan.Renditions.Index().Where(each => !each.Item.IsCopied))
         {
-            var scale = i == 0 ? FilterGraph.First(plan.Picture, rendition) : FilterGraph.Scale(rendition.Width, rendition.Height);
+            var scale =
+                graph.Count == 0 ? FilterGraph.First(plan.Picture, rendition) : FilterGraph.Scale(rendition.Width, rendition.Height);
             graph.Add($"{from}{scale},setsar=1{(i == plan.Renditions.Count - 1 ? $"[r{i}]" : $",split=2[r{i}][n{i}]")}");
             from = $"[n{i}]";
         }
@@ -158,7 +164,9 @@ internal static class LiveArguments
     }
 
     private static string[] Rendition(LivePlan plan, RenditionPlan rendition, int index) =>
-        ["-map", $"[r{index}]", .. plan.Profile.Video(rendition, plan.Rate.PerSecond, plan.Picture.Colours, index)];
+        rendition.IsCopied
+            ? ["-map", "0:v:0", $"-c:v:{index}", "copy"]
+            : ["-map", $"[r{index}]", .. plan.Profile.Video(rendition, plan.RateOf(rendition), plan.Picture.Colours, index)];
 
     /// <summary>By default, ffmpeg accepts any certificate. For the host name, see <see cref="FfmpegBuild.ChecksHostNames"/>.</summary>
     private static string[] Trust(string url, string caFile)

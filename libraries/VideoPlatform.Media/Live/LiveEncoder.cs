@@ -6,7 +6,7 @@ using VideoPlatform.Media.Live.Matroska;
 namespace VideoPlatform.Media.Live;
 
 /// <summary>Feeds a generation's bytes to ffmpeg, whose output goes to <see cref="SegmentCutter"/>.</summary>
-internal sealed class LiveEncoder(FfmpegRunner ffmpeg, LivePlan plan, string workDir, TimeSpan atMost, EncoderProgress progress)
+internal sealed class LiveEncoder(FfmpegRunner ffmpeg, LivePlan plan, string workDir, TimeSpan atMost)
 {
     /// <summary>The end of ffmpeg's error messages, once it has exited.</summary>
     public string? Messages { get; private set; }
@@ -19,7 +19,7 @@ internal sealed class LiveEncoder(FfmpegRunner ffmpeg, LivePlan plan, string wor
             await ColourFilters.PrepareAsync(plan.Picture, workDir, ct);
             FfmpegPipeCommand command = new()
             {
-                Arguments = LiveArguments.Encoder(plan, LiveArguments.Input("pipe:0", "pipe", plan.InputFormat), "pipe:1"),
+                Arguments = LiveArguments.Encoder(plan, LiveArguments.Input("pipe:0", "pipe", plan.InputFormat, plan.Threads), "pipe:1"),
                 WorkDir = workDir,
                 AtMost = atMost,
             };
@@ -28,7 +28,12 @@ internal sealed class LiveEncoder(FfmpegRunner ffmpeg, LivePlan plan, string wor
             var feeding = FeedAsync(input, process.Input, stop.Token);
             try
             {
-                await SegmentCutter.CutAsync(process.Output, plan, originMilliseconds, sets, progress, ct);
+                await foreach (var set in SegmentCutter.CutAsync(process.Output, plan, originMilliseconds, ct))
+                {
+                    await sets.WriteAsync(set, ct);
+                    input.EncodedSeconds += set[0].Seconds;
+                }
+
                 (var code, Messages) = await process.ExitAsync(ct);
                 sets.Complete(code == 0 ? null : new IOException($"The encoder ended with code {code}. {Messages}"));
             }

@@ -18,37 +18,49 @@ internal sealed record LivePlan(PictureFormat Picture, LiveRate Rate, bool HasAu
 
     public const int AudioRate = 48_000;
 
-    /// <summary>Reserve for pictures with more detail than the measured clip, and for other processes on the machine.</summary>
-    private const double Headroom = 1.5;
-
     /// <summary>Cost of decoding and scaling a pixel of the input, relative to encoding one.</summary>
     private const double DecodeShare = 0.15;
 
     private const int MaxLongSide = 4096;
     private const int MaxShortSide = 2304;
 
-    /// <summary>Smallest first, so that there is always a rendition for a slow connection.</summary>
-    private static readonly int[] _ladder = [240, 480, 720, 1080];
-
-    private const int MinRungs = 2;
-    private const double Crf = 23;
-
     public const int AudioBandwidth = AudioKbps * 1100;
 
     /// <summary>ffmpeg's name of the container that the encoder gets.</summary>
     public string InputFormat { get; init; } = "mpegts";
 
-    public EncoderProfile Profile => EncoderProfile.ForLive(Rate.SegmentFrames);
+    /// <summary>Whether players can decode the input's video as it is, and it needs no correction.</summary>
+    public bool IsPlainAvc { get; init; }
 
-    /// <summary>The load on a slot in pixels per second.</summary>
+    public bool IsLowLatency { get; init; }
+
+    /// <summary>One for each slot.</summary>
+    public int Threads { get; init; } = 1;
+
+    public bool PassesThrough => Renditions is [{ IsCopied: true }, ..];
+
+    public EncoderProfile Profile =>
+        EncoderProfile.ForLive(Rate.SegmentFrames) with
+        {
+            Threads = Threads,
+            FollowsSource = PassesThrough,
+            IsLowLatency = IsLowLatency,
+        };
+
+    /// <summary>The load in pixels per second.</summary>
     public double Load =>
-        Rate.PerSecond * (Renditions.Sum(each => (double)each.Width * each.Height) + DecodeShare * Picture.Width * Picture.Height);
+        Renditions.Where(each => !each.IsCopied).Sum(each => RateOf(each) * each.Width * each.Height)
+        + (Rate.PerSecond * DecodeShare * Picture.Width * Picture.Height);
+
+    /// <summary>The rungs below passed-through video have at most 30 frames a second.</summary>
+    public double RateOf(RenditionPlan rendition) =>
+        (PassesThrough && !rendition.IsCopied && Rate.PerSecond > 30 ? Rate.Halved : Rate).PerSecond;
 
     /// <summary>The maximum bit rate of a segment, including the container.</summary>
     public int Bandwidth(RenditionPlan rendition) => (int)(Profile.MaxBandwidth(rendition) * 1.03);
 
-    /// <param name="pixelsPerSecond">Capacity of a slot, or <see langword="null"/> if not measured yet.</param>
-    public static LivePlan Of(IMediaAnalysis input, string preset, long? pixelsPerSecond)
+    /// <returns>A plan without renditions, for <see cref="LiveLadder"/>.</returns>
+    public static LivePlan Of(IMediaAnalysis input)
     {
         if (input.Video is not { } video)
         {
@@ -60,33 +72,13 @@ internal sealed record LivePlan(PictureFormat Picture, LiveRate Rate, bool HasAu
             throw new InputRefusedException($"The video is {width}x{height}; the maximum is {MaxLongSide}x{MaxShortSide}.");
         }
 
-        return Of(PicturePlanner.Plan(video), LiveRate.Of(video), input.Audio.Any(), preset, pixelsPerSecond) with
+        var picture = PicturePlanner.Plan(video);
+        return new(picture, LiveRate.Of(video), input.Audio.Any(), [])
         {
             InputFormat = input.Format.FormatName == "matroska,webm" ? "matroska" : "mpegts",
+            IsPlainAvc =
+                video is { CodecName: "h264", Profile: "Constrained Baseline" or "Main" or "High", PixelFormat: "yuv420p", Rotation: 0 }
+                && picture == new PictureFormat(width, height, false, false, ColourConversion.None, picture.Colours),
         };
-    }
-
-    /// <summary>Chooses as many rungs as the slot can encode. If even the fewest are too many, a frame rate above 30 is halved.</summary>
-    public static LivePlan Of(PictureFormat picture, LiveRate own, bool hasAudio, string preset, long? pixelsPerSecond)
-    {
-        for (var rungs = _ladder.Length; rungs >= MinRungs; rungs--)
-        {
-            if (With(own, rungs) is var plan && Headroom * plan.Load <= pixelsPerSecond)
-            {
-                return plan;
-            }
-        }
-        return With(pixelsPerSecond is not null && own.PerSecond > 30 ? own.Halved : own, MinRungs);
-
-        LivePlan With(LiveRate rate, int count)
-        {
-            MediaSettings settings = new()
-            {
-                Preset = preset,
-                Crf = Crf,
-                Ladder = LadderRung.Of(_ladder[..count]),
-            };
-            return new(picture, rate, hasAudio, LadderPlanner.Plan(picture.Width, picture.Height, rate.PerSecond, settings));
-        }
     }
 }

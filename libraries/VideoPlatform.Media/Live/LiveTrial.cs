@@ -46,7 +46,7 @@ internal sealed partial class LiveTrial(FfmpegRunner ffmpeg, string preset, stri
     {
         OutputColours colours = new("bt709", "bt709", "bt709");
         PictureFormat picture = new(width, height, Interlaced: false, DropRepeated: false, ColourConversion.None, colours);
-        return LivePlan.Of(picture, new(rate, 1), hasAudio, preset, null);
+        return LiveLadder.Encoded(new(picture, new(rate, 1), hasAudio, []), new(preset, null));
     }
 
     private Task<string> RunAsync(IReadOnlyList<string> arguments, CancellationToken ct) =>

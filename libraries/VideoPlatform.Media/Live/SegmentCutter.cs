@@ -1,14 +1,21 @@
-using System.Threading.Channels;
+using System.Runtime.CompilerServices;
+using Lifecycle.Contracts.Live;
 using VideoPlatform.Media.Boxes;
 
 namespace VideoPlatform.Media.Live;
 
+/// <summary>A segment of one track, or with low latency a part of one.</summary>
 /// <param name="Start">
 /// Start in the track's timescale, relative to the generation. The times in <paramref name="Content"/> are on the stream's timeline.
 /// </param>
 /// <param name="Length">Duration in the track's timescale.</param>
 internal sealed record CutSegment(TrackInit Init, long Start, long Length, ReadOnlyMemory<byte> Content)
 {
+    /// <summary>Whether decoding can start with it.</summary>
+    public bool IsIndependent { get; init; }
+
+    public bool EndsSegment { get; init; }
+
     public double StartSeconds => (double)Start / Init.Timescale;
 
     public double Seconds => (double)Length / Init.Timescale;
@@ -20,135 +27,117 @@ internal sealed record CutSegment(TrackInit Init, long Start, long Length, ReadO
 }
 
 /// <summary>
-/// Cuts all tracks at the same times: the picture at its key frames, the sound at the next frame. A set is finished when every track has a
-/// sample after it.
+/// Cuts all tracks at the same times: segments at the top rendition's key frames, parts at its frames, and audio at its next frame. A set
+/// is finished when every track has a sample after it.
 /// </summary>
-/// <param name="inits">Video tracks first, then the audio track.</param>
-/// <param name="originMilliseconds">
-/// Times must increase over all generations: ffmpeg's players drop media that goes back in time, even after a declared discontinuity.
-/// </param>
-internal sealed class SegmentCutter(IReadOnlyList<TrackInit> inits, LiveRate rate, long originMilliseconds)
+/// <param name="tracks">The top rendition first.</param>
+internal sealed class SegmentCutter(IReadOnlyList<TrackCutter> tracks, bool cutsParts)
 {
-    /// <summary>Segments that one track can be ahead of another. With more, the other track has stopped.</summary>
-    private const int MaxAhead = 30;
+    /// <summary>An earlier key frame begins no segment. With the longest GOP after it, the segment still rounds to 2 s.</summary>
+    private const long MinSegmentTicks = VideoPlan.Timescale * 4 / 10;
 
-    private readonly IReadOnlyList<Track> _tracks =
-    [
-        .. inits.Select(init =>
-            !init.Codecs.StartsWith("mp4a", StringComparison.Ordinal)
-                ? new Track(init, IsPicture: true, Slack: (long)(init.Timescale / rate.PerSecond / 2))
-                : new(init, IsPicture: false, Slack: 0)
-        ),
-    ];
+    private const long MaxPartTicks = (long)(VideoPlan.Timescale * LowLatency.PartSeconds);
 
-    private readonly long _segmentTicks = rate.SegmentTicks;
-    private int _next;
+    private readonly List<Sample> _frames = tracks[0].Waiting;
+    private long? _zero;
+    private long _start;
 
-    /// <summary>Reads the encoder's output to its end, and writes each finished set to <paramref name="sets"/>.</summary>
-    public static async Task CutAsync(
+    /// <summary>The first frame of the segment that is being cut into parts.</summary>
+    private Sample? _key;
+
+    /// <summary>Reads the encoder's output to its end.</summary>
+    /// <param name="originMilliseconds">
+    /// Times must increase over all generations: ffmpeg's players drop media that goes back in time, even after a declared discontinuity.
+    /// </param>
+    /// <returns>Sets, with one segment or part for each track.</returns>
+    public static async IAsyncEnumerable<CutSegment[]> CutAsync(
         Stream encoded,
         LivePlan plan,
         long originMilliseconds,
-        ChannelWriter<CutSegment[]> sets,
-        EncoderProgress progress,
-        CancellationToken ct
+        [EnumeratorCancellation] CancellationToken ct
     )
     {
         FragmentReader reader = new(encoded, isLive: true);
         if (await reader.ReadHeaderAsync(ct) is not { } header)
         {
-            return;
+            yield break;
         }
-        var inits = LiveInit.Split(header);
-        if (inits.Count != plan.Renditions.Count + 1)
+        var tracks = LiveInit
+            .Split(header)
+            .Select((init, i) => new TrackCutter(init, i == 0 && plan.PassesThrough, originMilliseconds))
+            .ToList();
+        if (tracks.Count != plan.Renditions.Count + 1)
         {
-            throw new InvalidDataException($"The encoder wrote an unexpected number of tracks: {inits.Count}.");
+            throw new InvalidDataException($"The encoder wrote an unexpected number of tracks: {tracks.Count}.");
         }
 
-        SegmentCutter cutter = new(inits, plan.Rate, originMilliseconds);
-        while (await reader.ReadFragmentAsync(ct) is { } samples)
+        SegmentCutter cutter = new(tracks, plan.IsLowLatency);
+        for (var hasEnded = false; !hasEnded; )
         {
-            cutter.Add(reader.TrackId, samples);
-            while (cutter.Take() is { } set)
+            var samples = await reader.ReadFragmentAsync(ct);
+            hasEnded = samples is null;
+            tracks.Find(track => track.Init.TrackId == reader.TrackId)?.Add(samples ?? []);
+            while (cutter.Take(hasEnded) is { } set)
             {
-                await sets.WriteAsync(set, ct);
-                progress.Made();
+                yield return set;
             }
         }
-        if (cutter.TakeRest() is { } rest)
+    }
+
+    private CutSegment[]? Take(bool hasEnded)
+    {
+        if (_frames.Count == 0)
         {
-            await sets.WriteAsync(rest, ct);
+            return null;
+        }
+
+        _zero ??= _start = _frames[0].Presentation;
+        var key = _key ?? _frames[0];
+        if (NextCut(key, hasEnded) is not var (frames, end, endsSegment))
+        {
+            return null;
+        }
+
+        tracks[^1].Waiting.RemoveRange(0, tracks[^1].CountBefore(_zero.Value)); // audio from before the first frame
+        int[] counts = [frames, .. tracks.Skip(1).Select(track => track.CountBefore(end))];
+        if (tracks.Zip(counts).Any(each => hasEnded ? each.Second == 0 : each.Second == each.First.Waiting.Count))
+        {
+            return null;
+        }
+
+        if (counts.Contains(0) || end <= _start || (_key is null && !tracks.All(track => track.Waiting[0].IsSync)))
+        {
+            throw new InvalidDataException("A track has no key frame or sample at the start of a segment.");
+        }
+
+        CutSegment[] set = [.. tracks.Zip(counts, Cut)];
+        (_start, _key) = (end, endsSegment ? null : key);
+        return set;
+
+        CutSegment Cut(TrackCutter track, int count)
+        {
+            var cut = track.Cut(count, _zero.Value) with { EndsSegment = endsSegment };
+            return track.IsVideo ? cut with { Start = _start - _zero.Value, Length = end - _start } : cut;
         }
     }
 
-    public void Add(uint track, IReadOnlyList<Sample> samples)
+    private (int Frames, long End, bool EndsSegment)? NextCut(Sample key, bool hasEnded)
     {
-        var to = _tracks.FirstOrDefault(each => each.Init.TrackId == track)
-            ?? throw new InvalidDataException($"The encoder wrote an unknown track {track}.");
-        foreach (var sample in samples)
+        var nextKey = _frames.FindIndex(1, frame => frame.IsSync && frame.Presentation - key.Presentation >= MinSegmentTicks);
+        var known = nextKey >= 0 ? nextKey : _frames.Count - (hasEnded ? 0 : 1);
+        if (cutsParts && known > 2 && TimeOf(known) - _start > MaxPartTicks)
         {
-            var at = sample.Presentation - ((long)LiveArguments.OffsetSeconds * to.Init.Timescale);
-            if (at < 0)
-            {
-                continue; // the audio encoder's first frame, from before the first sample
-            }
-            if (to.Waiting.Count > 0 && at <= to.Waiting[^1].Presentation)
-            {
-                throw new InvalidDataException($"The timestamps of track {track} go back in time.");
-            }
-            to.Waiting.Add(sample with { Presentation = at });
+            // A last part of one frame could have no sample of another track.
+            var frames = Enumerable.Range(1, known - (nextKey >= 0 ? 2 : 1)).LastOrDefault(i => TimeOf(i) - _start <= MaxPartTicks, 1);
+            return (frames, TimeOf(frames), false);
         }
 
-        if (to.Waiting.Count > 0 && IndexOf(to, to.Waiting[^1]) > _next + MaxAhead)
-        {
-            throw new InvalidDataException($"Track {track} is too far ahead of the others.");
-        }
-    }
+        return nextKey >= 0 || hasEnded ? (known, TimeOf(known), true) : null;
 
-    /// <returns>The next finished set, one segment for each track, or <see langword="null"/> if there is none.</returns>
-    private CutSegment[]? Take() =>
-        _tracks.All(track => track.Waiting.Count > 0 && IndexOf(track, track.Waiting[^1]) > _next) ? Cut() : null;
-
-    /// <returns>The last set, shorter than the others, or <see langword="null"/> if a track has no samples left.</returns>
-    private CutSegment[]? TakeRest() =>
-        _tracks.All(track => track.Waiting.Count > 0 && IndexOf(track, track.Waiting[0]) == _next) ? Cut() : null;
-
-    private CutSegment[] Cut()
-    {
-        var cut = _tracks.Select(Cut).ToArray();
-        _next++;
-        return cut;
-    }
-
-    private CutSegment Cut(Track track)
-    {
-        var count = track.Waiting.FindIndex(sample => IndexOf(track, sample) > _next);
-        var samples = count < 0 ? track.Waiting[..] : track.Waiting[..count];
-        if (samples.Count == 0 || (track.IsPicture && !samples[0].IsSync) || IndexOf(track, samples[0]) != _next)
-        {
-            throw new InvalidDataException($"Track {track.Init.TrackId} has no key frame or sample at the start of segment {_next}.");
-        }
-        var end = count < 0 ? samples[^1].Presentation + samples[^1].Duration : track.Waiting[count].Presentation;
-        track.Waiting.RemoveRange(0, samples.Count);
-        var shift = originMilliseconds * track.Init.Timescale / 1000; // whole in the encoder's timescales, 90000 and 48000
-        var placed = samples.ConvertAll(sample => sample with { Presentation = shift + sample.Presentation });
-        var (content, _) = SegmentWriter.Write(
-            LiveInit.TrackId,
-            (uint)_next + 1,
-            placed,
-            placed.Select(sample => sample.Presentation).ToArray(),
-            shift + end
-        );
-        return new(track.Init, samples[0].Presentation, end - samples[0].Presentation, content);
-    }
-
-    /// <summary>Index of the segment that a sample belongs to.</summary>
-    private long IndexOf(Track track, Sample sample) =>
-        (long)((Int128)(sample.Presentation + track.Slack) * VideoPlan.Timescale / ((Int128)_segmentTicks * track.Init.Timescale));
-
-    /// <param name="Slack">Half a frame, the tolerance for times that were rounded because a frame is not a whole number of ticks.</param>
-    private sealed record Track(TrackInit Init, bool IsPicture, long Slack)
-    {
-        public List<Sample> Waiting { get; } = [];
+        // B-frames are out of order, so within a segment the decode times count.
+        long TimeOf(int i) =>
+            i == nextKey ? _frames[i].Presentation
+            : i == _frames.Count ? TimeOf(i - 1) + _frames[^1].Duration
+            : _frames[i].Decode + key.Composition;
     }
 }

@@ -22,23 +22,23 @@ internal sealed class TestStream(Platform platform, Account owner, string id)
         $"{platform.Application.GetEndpoint("ingest", "rtmp").AbsoluteUri.TrimEnd('/')}/live/{id}";
 
     /// <summary>Requests a stream and waits until its encoder has a slot.</summary>
-    public static async Task<TestStream> ProvisionedAsync(Platform platform, Account owner, string? url = null)
+    public static async Task<TestStream> ProvisionedAsync(Platform platform, Account owner, string? url = null, object? metadata = null)
     {
         TestStream stream = new(platform, owner, NewId());
-        await stream.RequestAsync(url ?? IngestUrl(platform, stream.Id));
+        await stream.RequestAsync(url ?? IngestUrl(platform, stream.Id), metadata);
         await stream.WorkflowAsync("AwaitLifecycleConfirmation", _startsWithin);
         return stream;
     }
 
     public static string NewId() => $"live-{Guid.NewGuid():N}"[..20];
 
-    public async Task RequestAsync(string url)
+    public async Task RequestAsync(string url, object? metadata = null)
     {
-        using var answer = await PostAsync(owner.Http, id, url);
+        using var answer = await PostAsync(owner.Http, id, url, metadata);
         Assert.True(answer.StatusCode == HttpStatusCode.Accepted, $"{answer.StatusCode} {await answer.Content.ReadAsStringAsync(Ct)}");
     }
 
-    public static Task<HttpResponseMessage> PostAsync(HttpClient http, string id, string url) =>
+    public static Task<HttpResponseMessage> PostAsync(HttpClient http, string id, string url, object? metadata = null) =>
         http.PostAsJsonAsync(
             "/streams",
             new
@@ -47,6 +47,7 @@ internal sealed class TestStream(Platform platform, Account owner, string id)
                 title = $"Broadcast {id}",
                 startTime = StartTime,
                 ingestEndpoints = new[] { new { protocol = url.Split(':')[0], url } },
+                metadata = metadata ?? new { },
             },
             Ct
         );

@@ -112,7 +112,7 @@ public sealed class AdmissionTests
     [InlineData(false)]
     public async Task A_publisher_starts_after_the_decision_about_a_player_of_its_stream(bool isAdmitted)
     {
-        StreamRelay relay = new();
+        StreamRelay relay = new(TimeProvider.System);
         TaskCompletionSource<bool> decision = new();
         var playing = relay.PlayAsync("show", NewClient(), () => decision.Task);
         var publishing = relay.PublishAsync("show", NewClient(), Ct);

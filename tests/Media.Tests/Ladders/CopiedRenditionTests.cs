@@ -13,7 +13,7 @@ public sealed class CopiedRenditionTests
     /// <summary>The clip has two segments of two GOPs, each in a chunk.</summary>
     private static readonly MediaSettings _settings = new MediaSettings
     {
-        SegmentSeconds = 1.2,
+        SegmentSeconds = 1.15,
         Ladder = [new(144, 600), new(48, 150)],
     }.ForStreaming();
 
@@ -98,7 +98,7 @@ public sealed class CopiedRenditionTests
     [Fact]
     public async Task A_chunk_with_a_damaged_frame_is_encoded()
     {
-        var source = await Sources.DamageAsync(await ClipAsync(""), packet: 18);
+        var source = await Sources.DamageAsync(await ClipAsync(""), packet: 19);
         var plan = await Pipeline.PlanAsync(source, _settings);
         var (tried, encoded) = (await EncodeAsync(plan, 1, source), await EncodeAsync(plan.WithoutCopy(), 1, source));
         Assert.True(plan.CopiesTop);

@@ -18,7 +18,7 @@ public sealed class Av1AndOpusTests
     {
         var seen = await SeeAsync(codec, opusMilliseconds);
         EncoderQueue queue = new(TimeProvider.System);
-        Array.ForEach([.. Mux(seen).Chunk(1000)], queue.Add);
+        Array.ForEach([.. Mux(seen).Chunk(1000)], bytes => queue.Add(bytes));
         queue.Complete();
 
         var (plan, sets) = await EncodingTests.EncodeAsync(queue);

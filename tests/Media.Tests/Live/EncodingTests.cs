@@ -13,7 +13,7 @@ public sealed class EncodingTests
     private const string Preset = "ultrafast";
 
     /// <summary>The beginning of the generation, in milliseconds. All segments are shifted by it.</summary>
-    private const long Behind = 12_345_679;
+    internal const long Behind = 12_345_679;
 
     /// <summary>Each row has the frames and seconds of a whole segment, and the seconds of the input.</summary>
     [Theory]
@@ -70,13 +70,13 @@ public sealed class EncodingTests
     [InlineData(480, 854, 30, null, "480p 240p")]
     public void The_ladder_is_what_the_slot_carries_and_never_above_the_input(int width, int height, int rate, long? carries, string ladder)
     {
-        var plan = LivePlan.Of(Input(width, height, rate), Preset, carries);
+        var plan = LiveLadder.Encoded(LivePlan.Of(Input(width, height, rate)), new(Preset, carries));
         Assert.Equal(ladder, string.Join(' ', plan.Renditions.Select(rendition => rendition.Name)));
     }
 
     [Fact]
     public void A_slot_that_carries_little_gets_half_the_rate() =>
-        Assert.Equal(30, LivePlan.Of(Input(1920, 1080, 60), Preset, 10_000_000).Rate.PerSecond);
+        Assert.Equal(30, LiveLadder.Encoded(LivePlan.Of(Input(1920, 1080, 60)), new(Preset, 10_000_000)).Rate.PerSecond);
 
     [Fact]
     [Trait("Category", "Thorough")]
@@ -90,7 +90,7 @@ public sealed class EncodingTests
     [InlineData(4098, 2000)]
     [InlineData(4096, 2306)]
     public void A_picture_that_is_too_large_is_refused(int width, int height) =>
-        Assert.Throws<InputRefusedException>(() => LivePlan.Of(Input(width, height, 30), Preset, null));
+        Assert.Throws<InputRefusedException>(() => LivePlan.Of(Input(width, height, 30)));
 
     [Theory]
     [InlineData("file:/etc/passwd")]
@@ -101,12 +101,12 @@ public sealed class EncodingTests
     [Fact]
     public void An_encoder_that_goes_back_in_time_is_refused()
     {
-        SegmentCutter cutter = new([new(default, 90_000, 1, "avc1.64001e")], new(25, 1), 0);
-        cutter.Add(1, [new(900_000, 3600, true, default)]);
-        Assert.Throws<InvalidDataException>(() => cutter.Add(1, [new(900_000, 3600, false, default)]));
+        TrackCutter cutter = new(new(default, 90_000, 1, "avc1.64001e"), isCopied: false, 0);
+        cutter.Add([new(900_000, 3600, true, default)]);
+        Assert.Throws<InvalidDataException>(() => cutter.Add([new(900_000, 3600, false, default)]));
     }
 
-    private static IMediaAnalysis Input(int width, int height, int rate) =>
+    internal static IMediaAnalysis Input(int width, int height, int rate) =>
         FFProbe.FromJson(
             $$"""
             {
@@ -181,12 +181,16 @@ public sealed class EncodingTests
         return await EncodeAsync(queue);
     }
 
-    internal static async Task<(LivePlan Plan, List<IReadOnlyList<CutSegment>> Sets)> EncodeAsync(EncoderQueue queue)
+    internal static async Task<(LivePlan Plan, List<IReadOnlyList<CutSegment>> Sets)> EncodeAsync(
+        EncoderQueue queue,
+        Func<LivePlan, LivePlan>? ladder = null
+    )
     {
         var folder = FfmpegRunner.CreateWorkDir(Sources.NewFolder("live"));
-        var plan = LivePlan.Of(await new InputProbe(Pipeline.Ffmpeg, TimeProvider.System).ProbeAsync(queue, folder, Ct), Preset, null);
+        var probed = LivePlan.Of(await new InputProbe(Pipeline.Ffmpeg, TimeProvider.System).ProbeAsync(queue, folder, Ct));
+        var plan = ladder?.Invoke(probed) ?? LiveLadder.Encoded(probed, new(Preset, null));
         var channel = Channel.CreateUnbounded<CutSegment[]>();
-        LiveEncoder encoder = new(Pipeline.Ffmpeg, plan, folder, TimeSpan.FromMinutes(5), new(TimeProvider.System));
+        LiveEncoder encoder = new(Pipeline.Ffmpeg, plan, folder, TimeSpan.FromMinutes(5));
         await encoder.RunAsync(queue, Behind, channel.Writer, Ct);
         List<IReadOnlyList<CutSegment>> sets = [.. await channel.Reader.ReadAllAsync(Ct).ToListAsync(Ct)];
         Assert.Equal("", encoder.Messages);

@@ -35,6 +35,19 @@ public sealed class AudioPartTests
         Assert.InRange(Math.Abs(EndOfTone(parts) - EndOfTone(whole)), 0, 2 + (maxShiftMs * Rate / 1000));
         if (maxShiftMs == 0)
         {
+            foreach (var x in new[] { whole, parts })
+                Console.Error.WriteLine(
+                    "DBG "
+                        + container
+                        + string.Join(
+                            ' ',
+                            Enumerable
+                                .Range(Rate, 20 * Rate)
+                                .Where(i => Math.Abs(x[i] - 0.125 * Math.Sin(Math.Tau * 313.7 * i / Rate)) > 0.01)
+                                .Select(i => Math.Round(i / 48000.0, 1))
+                                .Distinct()
+                        )
+                );
             Assert.InRange(Enumerable.Range(Rate, 20 * Rate).Max(i => Math.Abs(parts[i] - whole[i])), 0, 0.01);
         }
 

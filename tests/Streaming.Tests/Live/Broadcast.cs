@@ -13,7 +13,7 @@ public sealed record Encoded(string Track, byte[] Bytes, double Seconds = 2);
 /// <summary>The producing side of a live stream: writes rows and objects in the transactions of the orchestrator and a worker.</summary>
 public sealed class Broadcast
 {
-    private const long LeaseToken = 7;
+    public const long LeaseToken = 7;
 
     private static readonly DateTime _start = new(2026, 11, 21, 12, 0, 0, DateTimeKind.Utc);
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Live.Ingest;
 using Microsoft.AspNetCore.Builder;
+using VideoPlatform.Media.Live.Flv;
 
 namespace Worker.Tests.Live;
 
@@ -56,6 +57,25 @@ internal sealed class Ingest : IAsyncDisposable
         );
         _broadcasters.Add(process);
         return process;
+    }
+
+    /// <summary>Pushes tags unchanged, each when it is due. ffmpeg only carries the bytes, so it repairs no fault.</summary>
+    public async Task PushAsync(string name, IEnumerable<(uint DueMilliseconds, FlvTag Tag)> tags)
+    {
+        var arguments = $"-v error -f data -i pipe:0 -map 0 -c copy -flush_packets 1 -f data {UrlOf(name)}".Split(' ');
+        var process = Process.Start(new ProcessStartInfo("ffmpeg", arguments) { RedirectStandardInput = true })!;
+        _broadcasters.Add(process);
+        var (time, began) = (TimeProvider.System, TimeProvider.System.GetTimestamp());
+        await process.StandardInput.BaseStream.WriteAsync(FlvFiles.Header);
+        foreach (var (due, tag) in tags)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, due - time.GetElapsedTime(began).TotalMilliseconds)), time);
+            await process.StandardInput.BaseStream.WriteAsync(tag.ToBytes());
+        }
+
+        process.StandardInput.Close();
+        await process.WaitForExitAsync();
+        Assert.Equal(0, process.ExitCode);
     }
 
     /// <summary>Waits for an SRT caller, then sends it a file in real time.</summary>

@@ -112,7 +112,7 @@ public sealed class OutageTests(Servers servers) : LiveTest(servers)
         var encoder = Assert.Single(worker.Encoders());
         await Signals.SendAsync("STOP", encoder);
         await Store.UntilSegmentsAsync(id, 2, 2, TimeSpan.FromSeconds(30));
-        Assert.Contains("ended, Overrun", worker.Output, StringComparison.Ordinal);
+        Assert.Contains("is replaced by one with fewer rungs", worker.Output, StringComparison.Ordinal);
         Assert.False(Directory.Exists($"/proc/{encoder}"));
         Assert.Single(worker.Encoders());
         await AssertWholeAsync(id, await ListedAsync(id));

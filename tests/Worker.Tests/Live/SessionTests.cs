@@ -33,6 +33,30 @@ public sealed class SessionTests(Servers servers) : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _store.DisposeAsync();
 
+    /// <summary>The pool has eight slots, of which one owner can have four.</summary>
+    [Fact]
+    public async Task A_stream_gets_the_slots_it_asks_for_as_far_as_its_share_and_one_worker_allow()
+    {
+        var id = await _store.ProvisionAsync("rtmp://127.0.0.1/live/x");
+        await _store.ExecuteAsync(
+            "insert into workers (id, instance, slots, last_seen) values ('large', gen_random_uuid(), 8, 'infinity')"
+        );
+        foreach (var (asked, reserved) in ((string, string)[])[("many", "1"), ("0", "1"), ("3", "3"), ("99", "4")])
+        {
+            await _store.ExecuteAsync(
+                "with ended as (delete from live_sessions) update streams set metadata = jsonb_build_object('slots', $1)",
+                asked
+            );
+            await using var transaction = await _store.Database.BeginAsync(Ct);
+            await LiveSlots.ReserveAsync(transaction, id, new(), Ct);
+            await transaction.CommitAsync(Ct);
+            Assert.Equal(reserved, await _store.SessionAsync(id, "slots"));
+        }
+
+        await _store.ExecuteAsync("update live_sessions set run_after = now() - interval '2 s'");
+        Assert.Equal(2, (await _queue.ClaimAsync("small", new(2, 2, TimeSpan.Zero), Ct))!.Slots);
+    }
+
     /// <summary>The input can never be shown. Its owner is notified once, and its slot is released.</summary>
     [Fact]
     public async Task An_input_that_cannot_be_shown_parks_the_session_while_nothing_was()

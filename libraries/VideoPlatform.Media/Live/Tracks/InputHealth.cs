@@ -54,11 +54,17 @@ internal sealed class InputHealth
     /// <param name="plan">The encoder's plan, which has the size of the picture.</param>
     /// <param name="drift">Seconds that the broadcaster's clock has gained.</param>
     /// <param name="now">Current time. A problem's start is the time of its first report.</param>
-    public InputReport Report(LivePlan? plan, double? drift, DateTimeOffset now)
+    public InputReport Report(LivePlan? plan, double? drift, DateTimeOffset now, bool isOverloaded = false)
     {
         lock (_gate)
         {
             List<string> problems = [];
+            if (isOverloaded)
+            {
+                problems.Add(
+                    "The server cannot keep up. Viewers get fewer qualities and have missed some seconds. The recording continues."
+                );
+            }
             if (_missesPicture)
             {
                 problems.Add("The video has stopped. Viewers see the last picture.");
@@ -93,7 +99,9 @@ internal sealed class InputHealth
                     : null,
                 _soundCoding is { } sound ? new(sound.Name, sound.SampleRate, sound.Channels, _sound.Kbps) : null,
                 drift,
-                [.. problems.Select(problem => new InputProblem(problem, $"{_since[problem].UtcDateTime:s}+00:00"))]
+                [.. problems.Select(problem => new InputProblem(problem, $"{_since[problem].UtcDateTime:s}+00:00"))],
+                plan?.Renditions.Select(rendition => rendition.Name).ToList(),
+                plan?.PassesThrough
             );
         }
     }

@@ -1,0 +1,153 @@
+using Lifecycle.Contracts.Live;
+using VideoPlatform.Media.Live;
+using VideoPlatform.Media.Live.Flv;
+
+namespace Media.Tests.Live;
+
+/// <summary>Tests passed-through video and the parts of low latency, from a broadcaster's tags to decoded frames.</summary>
+public sealed class PassthroughTests
+{
+    /// <summary>The extra key frames are scene cuts. The first is too early to begin a segment.</summary>
+    [Theory]
+    [InlineData("60", true, 0, Traits = ["Ffmpeg", "Sample"])]
+    [InlineData("25", false, 0)]
+    [InlineData("30", true, LiveBudget.MaxCutbacks)]
+    public async Task The_top_rendition_has_the_broadcaster_s_frames_and_the_others_are_cut_with_it(string rate, bool isLow, int cutbacks)
+    {
+        var source = await LiveSources.PushAsync(
+            rate,
+            4,
+            "-s",
+            "280x280",
+            "-aspect",
+            "1",
+            "-bf",
+            "3",
+            "-g",
+            "999",
+            "-force_key_frames",
+            "0.2,2.2,3"
+        );
+        var input = Assert.Single(await FeedAsync(await FlvFiles.ReadAsync(source)));
+        Assert.True(await input.Guard.TryPassAsync(Ct));
+        var (plan, sets) = await EncodingTests.EncodeAsync(input, probed =>
+            LiveLadder.PassedThrough(probed with { IsLowLatency = isLow }, input.Kbps, new("ultrafast", null, cutbacks))
+        );
+
+        Assert.True(plan.IsPlainAvc);
+        Assert.Equal(cutbacks == 0 ? ["280p", "240p"] : ["280p"], plan.Renditions.Select(rendition => rendition.Name));
+        Assert.Equal(await HashAsync(source), await HashAsync(await EncodingTests.JoinAsync(sets, 0)));
+        Assert.Equal([2.2, 3, 4], sets.Where(set => set[0].EndsSegment).Select(set => Math.Round(set[0].StartSeconds + set[0].Seconds, 1)));
+        Assert.All(sets.SelectMany(set => set), cut => Assert.InRange(cut.Seconds, 0.01, isLow ? LowLatency.PartTargetSeconds : 2.49));
+        foreach (var (track, rendition) in plan.Renditions.Index())
+        {
+            var later = await EncodingTests.JoinAsync([.. sets.SkipWhile(set => set[0].StartSeconds < 2.19)], track);
+            var times = (await Tool.ProbeAsync(later, "v", "frame=pts_time")).Select(line => double.Parse(line.TrimEnd(','))).ToList();
+            Assert.Equal(Math.Round(1.8 * plan.RateOf(rendition)), times.Count);
+            Assert.Equal((EncodingTests.Behind / 1000.0) + 2.2, times[0], 0.002);
+        }
+
+        static Task<string> HashAsync(string path) =>
+            Tool.CheckedAsync("ffmpeg", ["-i", path, .. "-v error -an -fps_mode passthrough -enc_time_base 1/90000 -f md5 -".Split(' ')]);
+    }
+
+    [Theory]
+    [InlineData("25")]
+    [InlineData("60")]
+    public async Task Encoded_parts_keep_their_target_and_add_up_to_segments_of_two_seconds(string rate)
+    {
+        var input = Assert.Single(await FeedAsync(await FlvFiles.ReadAsync(await LiveSources.PushAsync(rate, 5, "-s", "96x54"))));
+        var (_, sets) = await EncodingTests.EncodeAsync(input, probed =>
+            LiveLadder.Encoded(probed with { IsLowLatency = true }, new("veryfast", null))
+        );
+        Assert.Equal([0, 2, 4], sets.Where(set => set[0].IsIndependent).Select(set => set[0].StartSeconds));
+        Assert.All(sets.SelectMany(set => set), cut =>
+            Assert.InRange(cut.Seconds / LowLatency.PartTargetSeconds, cut.EndsSegment || cut.IsIndependent ? 0 : 0.85, 1)
+        );
+        Assert.InRange(
+            (await Tool.ProbeAsync(await EncodingTests.JoinAsync(sets, 0), "v", "frame=pts")).Count - (5 * int.Parse(rate)),
+            -1,
+            2
+        );
+    }
+
+    [Theory]
+    [InlineData("-g", "75")]
+    [InlineData("-r", "5")]
+    [InlineData("-x264-params", "open_gop=1:bframes=3")]
+    public async Task Video_that_cannot_be_cut_as_it_is_is_encoded_from_the_start(string option, string value)
+    {
+        var tags = await FlvFiles.ReadAsync(await LiveSources.PushAsync("25", 4, "-s", "96x54", option, value));
+        Assert.False(await Assert.Single(await FeedAsync(tags)).Guard.TryPassAsync(Ct));
+    }
+
+    [Fact]
+    public async Task After_lost_frames_the_next_key_frame_begins_an_encoded_generation_and_the_recording_is_the_same()
+    {
+        var tags = await FlvFiles.ReadAsync(await LiveSources.PushAsync("25", 5, "-s", "96x54"));
+        tags.RemoveAll(tag => tag is { Type: FlvTag.Picture, Milliseconds: > 2500 and < 3000 });
+        byte[] bytes = [.. FlvFiles.Header, .. tags.SelectMany(tag => tag.ToBytes())];
+        GenerationQueue generations = new(TimeProvider.System);
+        InputFeed feed = new("rtmp://a/b", generations);
+        var recorded = feed.Add(bytes.AsSpan(0, bytes.Length * 2 / 5));
+        var passed = await generations.ReadAllAsync(Ct).FirstAsync(Ct);
+        Assert.True(await passed.Guard.TryPassAsync(Ct));
+
+        recorded = [.. recorded, .. feed.Add(bytes.AsSpan(bytes.Length * 2 / 5))];
+        feed.Complete();
+        var encoded = await generations.ReadAllAsync(Ct).SingleAsync(Ct);
+        Assert.False(await encoded.Guard.TryPassAsync(Ct));
+        Assert.Equal((2.5, 2), (Math.Round(passed.Seconds, 1), Math.Round(encoded.Seconds, 1)));
+        Assert.Equal(new InputFeed("rtmp://a/b", new(TimeProvider.System)).Add(bytes), recorded);
+    }
+
+    [Theory]
+    [InlineData(20, 0, "1080p")]
+    [InlineData(40, 0, "1080p 240p")]
+    [InlineData(80, 0, "1080p 480p 240p")]
+    [InlineData(120, 0, "1080p 720p 480p 240p")]
+    [InlineData(120, 1, "1080p 240p")]
+    [InlineData(120, 2, "1080p")]
+    public void Below_1080p60_are_the_rungs_that_the_slots_can_encode(int megapixels, int cutbacks, string ladder)
+    {
+        var plan = LiveLadder.PassedThrough(
+            LivePlan.Of(EncodingTests.Input(1920, 1080, 60)),
+            6000,
+            new("veryfast", megapixels * 1_000_000L, cutbacks)
+        );
+        Assert.Equal(
+            (ladder, 60),
+            (string.Join(' ', plan.Renditions.Select(rendition => rendition.Name)), plan.RateOf(plan.Renditions[0]))
+        );
+    }
+
+    [Fact]
+    public void Rungs_go_when_the_backlog_grows_and_return_after_ever_longer_calm()
+    {
+        LoadShedding shedding = new(isLowLatency: false);
+        shedding.Begin();
+        Assert.All([30, 25, 12, 3, 7], backlog =>
+            Assert.Equal(LoadVerdict.Continue, shedding.Check(backlog, hasOutput: true, couldPass: false))
+        );
+        Assert.Equal((LoadVerdict.Abandon, 1), (shedding.Check(11, hasOutput: true, couldPass: false), shedding.Cutbacks));
+        Assert.Equal((28, 2), (SecondsUntil(LoadVerdict.Abandon, 20, hasOutput: false), shedding.Cutbacks));
+        Assert.Equal((60, 1), (SecondsUntil(LoadVerdict.Improve, 2, hasOutput: true), shedding.Cutbacks));
+        Assert.Equal((120, 0), (SecondsUntil(LoadVerdict.Improve, 2, hasOutput: true), shedding.Cutbacks));
+
+        int SecondsUntil(LoadVerdict verdict, double backlog, bool hasOutput)
+        {
+            shedding.Begin();
+            return LoadShedding.Interval.Seconds
+                * Enumerable.Range(1, 100).First(_ => shedding.Check(backlog, hasOutput, couldPass: false) == verdict);
+        }
+    }
+
+    private static ValueTask<List<EncoderQueue>> FeedAsync(List<FlvTag> tags)
+    {
+        GenerationQueue generations = new(TimeProvider.System);
+        InputFeed feed = new("rtmp://a/b", generations);
+        feed.Add([.. FlvFiles.Header, .. tags.SelectMany(tag => tag.ToBytes())]);
+        feed.Complete();
+        return generations.ReadAllAsync(Ct).ToListAsync(Ct);
+    }
+}
