@@ -47,7 +47,7 @@ internal sealed partial class IngestAuthorization(
 
         if (end == PublisherWaitEnd.NoWorker)
         {
-            Log.NoListener(logger, streamId); // the first seconds may be lost; a refusal would lose more
+            Log.NoListener(logger, streamId);
         }
 
         Log.Connected(logger, streamId);
@@ -175,7 +175,7 @@ internal sealed partial class IngestAuthorization(
 
         [LoggerMessage(
             LogLevel.Warning,
-            "Stream {StreamId}: no worker is connected to the ingest yet; the first seconds of the broadcast may be lost"
+            "Stream {StreamId}: no worker is connected to the ingest yet; the ingest keeps the broadcast for it"
         )]
         public static partial void NoListener(ILogger logger, string streamId);
 

@@ -8,7 +8,7 @@ internal enum PublisherWaitEnd
 }
 
 /// <summary>
-/// Holds a broadcaster until the stream is assigned to its ingest and a worker plays there, because the ingest buffers nothing. The
+/// Holds a broadcaster until the stream is assigned to its ingest and a worker plays there, so that viewers start without a backlog. The
 /// worker's callback can reach another replica, so this one polls the session's row.
 /// </summary>
 internal sealed class PublisherWait(IngestPresence presence, TimeProvider time) : IDisposable

@@ -26,7 +26,8 @@ internal sealed partial class UsageJson : JsonSerializerContext;
 /// <summary>Shows what fills the bucket, and sets storage quotas.</summary>
 internal static class UsageRoutes
 {
-    private const string BytesExample = """{"source":5000,"renditions":3000,"outputs":1000,"live":0,"total":9000,"deleted":500}""";
+    private const string BytesExample =
+        """{"source":5000,"renditions":3000,"outputs":1000,"live":0,"total":9000,"deleted":500,"exempt":0}""";
 
     private const string QuotaExample = """{"bytes":50000000000}""";
 

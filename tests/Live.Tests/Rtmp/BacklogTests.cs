@@ -29,7 +29,7 @@ public sealed class BacklogTests
 
         using var afterwards = await PlayAsync(host);
         (await host.PublishAsync()).Dispose();
-        Assert.Empty(await afterwards.ExpectAsync(Ended));
+        Assert.Empty(await afterwards.BroadcastAsync());
     }
 
     [Fact]
@@ -44,11 +44,5 @@ public sealed class BacklogTests
         AssertSame([_header, .. frames[1..]], await worker.ExpectAsync(Ended));
     }
 
-    private static async Task<RtmpClient> PlayAsync(IngestHost host)
-    {
-        var client = await RtmpClient.OpenAsync(host.Port);
-        await client.SendAsync(Request("play", $"{IngestHost.Path}&backlog=1"));
-        await client.ExpectAsync("NetStream.Play.Start");
-        return client;
-    }
+    private static Task<RtmpClient> PlayAsync(IngestHost host) => host.PlayAsync($"{IngestHost.Path}&backlog=1");
 }

@@ -99,7 +99,7 @@ public sealed class CopiedRenditionTests
     public async Task A_chunk_with_a_damaged_frame_is_encoded()
     {
         var source = await Sources.DamageAsync(await ClipAsync(""), packet: 19);
-        var plan = await Pipeline.PlanAsync(source, _settings);
+        var plan = await Pipeline.PlanAsync(await ClipAsync(""), _settings); // in a longer file, the planner's samples miss the damage
         var (tried, encoded) = (await EncodeAsync(plan, 1, source), await EncodeAsync(plan.WithoutCopy(), 1, source));
         Assert.True(plan.CopiesTop);
         Assert.Equal(encoded.Files, tried.Files);
