@@ -121,7 +121,7 @@ public sealed record MediaSettings
     /// <summary>Returns these settings for a version that is streamed. See docs/encoding.md.</summary>
     /// <param name="namesRungs">Whether the operator has chosen the rungs.</param>
     public MediaSettings ForStreaming(bool namesRungs = false) =>
-        (Preset == "veryfast" ? this with { Tuning = "bframes=5:rc-lookahead=20:subme=4", Crf = 23 } : this) with
+        (Preset == "veryfast" ? this with { Tuning = "bframes=5:rc-lookahead=20", Crf = 23 } : this) with
         {
             FitsLadder = true,
             DropsRungs = !namesRungs,

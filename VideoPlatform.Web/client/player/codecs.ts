@@ -1,5 +1,5 @@
 import type Hls from 'hls.js';
-import type { Level } from 'hls.js';
+import type { Events, Level } from 'hls.js';
 
 interface Rendition {
   src?: string;
@@ -15,8 +15,12 @@ interface RenditionMenu extends HTMLElement {
 export function codecs(player: HTMLElement, video: HTMLVideoElement): void {
   let api: Hls | undefined;
   video.addEventListener('hls', event => {
-    api = (event as CustomEvent<Hls>).detail;
-    api.config.videoPreference = {}; // without any, hls.js chooses by bit rate alone
+    const made = (event as CustomEvent<Hls>).detail;
+    api = made;
+    made.on('hlsManifestParsed' as Events.MANIFEST_PARSED, (_, { levels, firstLevel }) => {
+      const start = startOf(levels, levels[firstLevel]?.height ?? 0);
+      if (start) made.startLevel = levels.indexOf(start);
+    });
   });
 
   const menu = player.querySelector<RenditionMenu>('media-rendition-menu');
@@ -27,6 +31,13 @@ export function codecs(player: HTMLElement, video: HTMLVideoElement): void {
     const size = `${Math.min(width, height)}p`;
     return level && new Set(levels.map(kindOf)).size > 1 ? `${size} ${kindOf(level)}` : size;
   };
+}
+
+/** Auto stays with the kind that it starts in, so that kind must have the smallest size, for a slow connection. */
+function startOf(levels: Level[], maxHeight: number): Level | undefined {
+  const wanted = [...(matchMedia('(dynamic-range: high)').matches ? ['HDR'] : []), 'AV1', 'H.264'];
+  const ladder = wanted.map(kind => levels.filter(level => kindOf(level) === kind)).find(([low]) => low?.height === levels[0]?.height);
+  return ladder?.length === levels.length ? undefined : ladder?.filter(({ height }) => height <= maxHeight).pop();
 }
 
 export function kindOf({ videoCodec, videoRange }: Level): string {

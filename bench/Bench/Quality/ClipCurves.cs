@@ -1,8 +1,4 @@
-using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
 using VideoPlatform.Media;
-using VideoPlatform.Media.Encoders;
 
 namespace Bench.Quality;
 
@@ -29,34 +25,25 @@ internal sealed record ClipCurves(QualityClip Clip, MediaPlan Plan, List<LadderP
     {
         var settings = new MediaSettings().ForStreaming() with { CopiesVideo = false, StoryboardTiles = 0, PosterCandidates = 0 };
         ClipCurves curves = new(clip, await engine.PlanAsync(clip.Path, settings, ct), [], []);
-        var (video, build) = (curves.Plan.Video!, await Tool.RunAsync(folder, ["ffmpeg", "-version"], ct));
+        var video = curves.Plan.Video!;
         foreach (var crf in (double[])[settings.Crf - 3, settings.Crf, settings.Crf + 3, settings.Crf + 6])
         {
             var renditions = video.Renditions.Select(each => each with { Encoding = each.Encoding with { Crf = crf } });
             var plan = curves.Plan with { Video = video with { Renditions = [.. renditions] } };
-            var own = plan.Chunks.SelectMany(chunk => ChunkArguments.Build(plan, chunk, "", chunk.SeekSeconds, coversHoles: false));
-            curves.First.Add(await CachedAsync(own, () => engine.EncodeAsync(clip.Path, plan, ct)));
+            curves.First.Add(await PointAsync(() => engine.EncodeAsync(clip.Path, plan, ct)));
             var peer = video.Renditions.SelectMany(each =>
                 $"-s {each.Width}x{each.Height} -fps_mode passthrough {PeerRecipe} -crf {crf} {each.Name}.mp4".Split(' ')
             );
             string[] command = [.. QualityMeter.Ffmpeg, "-filter_threads", "1", "-i", clip.Path, .. peer];
-            curves.Peer.Add(await CachedAsync(peer, () => Tool.RunAsync(folder, command, ct)));
+            curves.Peer.Add(await PointAsync(() => Tool.RunAsync(folder, command, ct)));
         }
         return curves;
 
-        async Task<LadderPoint> CachedAsync(IEnumerable<string> arguments, Func<Task> encodeAsync)
+        async Task<LadderPoint> PointAsync(Func<Task> encodeAsync)
         {
-            var key = SHA256.HashData(Encoding.UTF8.GetBytes(string.Join(' ', [build, clip.Sha256, .. arguments])));
-            var path = Path.Combine(QualityClips.Cache, $"{clip.Name}-{Convert.ToHexStringLower(key)[..16]}.json");
-            if (!File.Exists(path))
-            {
-                var before = EngineRun.CpuSeconds;
-                await encodeAsync();
-                LadderPoint point = new(EngineRun.CpuSeconds - before, await QualityMeter.MeasureAsync(clip.Path, video, folder, ct));
-                await File.WriteAllTextAsync($"{path}.part", JsonSerializer.Serialize(point), ct);
-                File.Move($"{path}.part", path, overwrite: true);
-            }
-            return JsonSerializer.Deserialize<LadderPoint>(await File.ReadAllTextAsync(path, ct))!;
+            var before = EngineRun.CpuSeconds;
+            await encodeAsync();
+            return new(EngineRun.CpuSeconds - before, await QualityMeter.MeasureAsync(clip.Path, video, folder, ct));
         }
     }
 }

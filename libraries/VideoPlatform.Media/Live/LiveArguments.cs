@@ -72,9 +72,9 @@ internal static class LiveArguments
             .. plan.HasAudio ? [] : _silence,
             "-filter_complex",
             Filters(plan),
+            .. _audio, // first, or its one thread would apply to the video too
             .. plan.Renditions.SelectMany((rendition, i) => Rendition(plan, rendition, i)),
             .. (plan.HasAudio ? "-map [a]" : "-map 1:a:0 -shortest").Split(' '),
-            .. _audio,
             .. $"-map_metadata -1 -video_track_timescale {VideoPlan.Timescale}".Split(' '),
             .. FfmpegArguments.BitExact,
             .. (

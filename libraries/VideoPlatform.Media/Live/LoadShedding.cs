@@ -36,12 +36,12 @@ internal sealed class LoadShedding(bool isLowLatency)
     /// <summary>Call it for each encoder.</summary>
     public void Begin() => (_calm, _starting, _before) = (0, 0, double.PositiveInfinity);
 
-    /// <summary>Call it after each <see cref="Interval"/>. An encoder that is catching up is left alone.</summary>
+    /// <summary>Call it after each <see cref="Interval"/>. An encoder that catches up, or has just had a burst, is left alone.</summary>
     /// <param name="couldPass">Whether the video is encoded only because it was unsteady earlier.</param>
     public LoadVerdict Check(double backlogSeconds, bool hasOutput, bool couldPass)
     {
         var isBehind = backlogSeconds > MaxBacklogSeconds;
-        var isLosing = hasOutput ? backlogSeconds >= _before : ++_starting >= StartChecks;
+        var isLosing = hasOutput ? backlogSeconds >= _before && _before > MaxBacklogSeconds / 2 : ++_starting >= StartChecks;
         (_before, _calm) = (hasOutput ? backlogSeconds : _before, isBehind ? 0 : _calm + 1);
         if (isBehind && isLosing)
         {

@@ -75,7 +75,7 @@ public sealed class OptimizedPlaybackTests(Platform platform)
         Sources.ClipAsync(
             "optimized-hdr",
             "mkv",
-            "mandelbrot=s=360x360:r=4:maxiter=64,trim=duration=9,format=yuv420p10le,"
+            "mandelbrot=s=360x360:r=4:maxiter=64,trim=duration=9,gblur=sigma=3,format=yuv420p10le,"
                 + "setparams=color_trc=arib-std-b67:color_primaries=bt2020:colorspace=bt2020nc",
             Sources.Sine(9, ",volume=0.3"),
             "-c:v ffv1 -color_trc arib-std-b67 -color_primaries bt2020 -colorspace bt2020nc -c:a flac"

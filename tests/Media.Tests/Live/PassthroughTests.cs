@@ -126,7 +126,7 @@ public sealed class PassthroughTests
     {
         LoadShedding shedding = new(isLowLatency: false);
         shedding.Begin();
-        Assert.All([30, 25, 12, 3, 7], backlog =>
+        Assert.All([2, 30, 25, 12, 3, 7], backlog =>
             Assert.Equal(LoadVerdict.Continue, shedding.Check(backlog, hasOutput: true, couldPass: false))
         );
         Assert.Equal((LoadVerdict.Abandon, 1), (shedding.Check(11, hasOutput: true, couldPass: false), shedding.Cutbacks));

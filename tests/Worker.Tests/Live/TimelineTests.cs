@@ -11,13 +11,14 @@ public sealed class TimelineTests(Servers servers) : LiveTest(servers)
     [Trait("Category", "Long")]
     public async Task A_player_shows_every_frame_of_two_connections_and_a_takeover_in_order()
     {
+        var minute = await LiveSources.PushAsync("25", 60); // making it can take longer than the reconnect window
         var id = await Store.ProvisionAsync(Ingest.UrlOf("match"));
         await using var first = WorkerProcess.Start(Store);
         await Ingest.UntilPlayedAsync(Patience);
         var push = Ingest.Push("match", await LiveSources.PushAsync("25", 7));
         await Store.ReadyAsync(id, Patience);
         await push.WaitForExitAsync(Ct);
-        Ingest.Push("match", await LiveSources.PushAsync("25", 60));
+        Ingest.Push("match", minute);
         await Store.UntilSegmentsAsync(id, 2, 2, Patience);
         await using var second = WorkerProcess.Start(Store);
         await first.KillAsync();
