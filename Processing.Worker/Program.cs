@@ -13,6 +13,9 @@ using Processing.Worker.Pool;
 using Processing.Worker.Tasks;
 using VideoPlatform.ServiceDefaults;
 
+// With one thread for each core, heartbeats wait behind other work on a busy machine.
+ThreadPool.SetMinThreads(Environment.ProcessorCount + 30, 1);
+
 // 1. Defaults of every service, and clients for Postgres, RabbitMQ and S3.
 var builder = WebApplication.CreateBuilder(args);
 builder

@@ -20,6 +20,9 @@ internal sealed class RtmpWriter(long maxBacklogBytes)
     /// <summary>Called once, if the backlog exceeds its limit. Nothing is queued afterwards, so the client never sees a gap.</summary>
     public required Action Overflowed { get; init; }
 
+    /// <summary>Called when the connection has taken audio or video.</summary>
+    public Action? WroteMedia { get; set; }
+
     public static long SizeOf(RtmpMessage message) => EntryBytes + message.Body.Length;
 
     public void Send(params ReadOnlySpan<RtmpMessage> messages)
@@ -51,6 +54,10 @@ internal sealed class RtmpWriter(long maxBacklogBytes)
             }
 
             Interlocked.Add(ref _backlogBytes, -SizeOf(message));
+            if (message.Type is RtmpType.Audio or RtmpType.Video)
+            {
+                WroteMedia?.Invoke();
+            }
         }
     }
 

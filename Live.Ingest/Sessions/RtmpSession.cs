@@ -162,6 +162,7 @@ internal sealed class RtmpSession(
         // Not cancelled if the player leaves: Live.Api counts players, and needs a play-done for each that it has admitted.
         var isAdmitted = await relay.PlayAsync(claim.StreamId, writer, () => AdmitAsync(claim, ct), claim.WantsBacklog);
         deadline.ExpectPong();
+        writer.WroteMedia = deadline.ExpectPong; // a worker that is behind would find a ping too late
         return isAdmitted;
     }
 

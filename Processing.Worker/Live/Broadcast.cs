@@ -63,7 +63,8 @@ internal sealed class Broadcast(
     {
         var seen = Volatile.Read(ref _seen);
         var report = _isFlowing ? Report?.Invoke() : null;
-        if (await queue.RenewAsync(session, seen == 0 ? null : time.GetElapsedTime(seen), report, ct) is not { } beat)
+        var renewed = session with { Lease = SessionLease.Length(options) };
+        if (await queue.RenewAsync(renewed, seen == 0 ? null : time.GetElapsedTime(seen), report, ct) is not { } beat)
         {
             return false;
         }

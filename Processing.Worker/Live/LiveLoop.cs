@@ -2,6 +2,7 @@ using Lifecycle.Contracts.Live;
 using Lifecycle.Store.Live;
 using Lifecycle.Store.Workers;
 using Processing.Worker.Pool;
+using Processing.Worker.Tasks;
 
 namespace Processing.Worker.Live;
 
@@ -17,6 +18,7 @@ internal sealed partial class LiveLoop(
     PollPace pace,
     WorkerFitness fitness,
     WorkerIdentity identity,
+    WorkerOptions options,
     TimeProvider time,
     ILogger<LiveLoop> logger
 ) : BackgroundService
@@ -27,7 +29,7 @@ internal sealed partial class LiveLoop(
     /// <summary>Of all work that a broadcast can preempt, recordings are the most urgent.</summary>
     private const int RecordingPriority = 10;
 
-    private readonly List<Task> _running = [];
+    private readonly List<(string StreamId, Task Run)> _running = [];
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -36,7 +38,7 @@ internal sealed partial class LiveLoop(
             while (true)
             {
                 var began = time.GetTimestamp();
-                _running.RemoveAll(run => run.IsCompleted);
+                _running.RemoveAll(each => each.Run.IsCompleted);
                 var hasSessions = await StepAsync(stoppingToken);
                 await pace.WaitAsync(began, _poll, hasSessions ? _poll : pace.Of(_poll), stoppingToken);
             }
@@ -46,7 +48,7 @@ internal sealed partial class LiveLoop(
             // Stopping: the sessions are cancelled by the same token, list their last segments and are released.
         }
 
-        await Task.WhenAll(_running);
+        await Task.WhenAll(_running.Select(each => each.Run));
     }
 
     /// <returns>False if there is no live session at all. Otherwise, one may have to be taken over at any time.</returns>
@@ -82,17 +84,21 @@ internal sealed partial class LiveLoop(
     private async Task<bool> ClaimAsync(CancellationToken ct)
     {
         var begun = time.GetTimestamp();
-        LiveRoom room = new(slots.FreeForLive, slots.Free, slots.IsIdle ? TimeSpan.Zero : _idleFirst);
+        LiveRoom room = new(slots.FreeForLive, slots.Free, slots.IsIdle ? TimeSpan.Zero : _idleFirst)
+        {
+            Running = [.. _running.Select(each => each.StreamId)],
+            Lease = SessionLease.Length(options),
+        };
         if (await queue.ClaimAsync(await identity.GetAsync(ct), room, ct) is not { } session)
         {
             return false;
         }
 
-        _running.Add(
+        var run =
             session.State == LiveSessionState.Recording
                 ? PoolSlots.Run(slots.Begin(1, RecordingPriority, ct), slot => recordings.RunAsync(session, begun, slot.Stop))
-                : PoolSlots.Run(slots.ReserveForLive(session.Slots), slot => broadcasts.RunAsync(session, slot, begun, ct))
-        );
+                : PoolSlots.Run(slots.ReserveForLive(session.Slots), slot => broadcasts.RunAsync(session, slot, begun, ct));
+        _running.Add((session.StreamId, run));
         return true;
     }
 

@@ -13,13 +13,15 @@ public sealed class LeaseKeeper : IAsyncDisposable
     /// <param name="lastBeat">When the claim began, as a timestamp of the time provider.</param>
     /// <param name="beat">Renews the lease. Returns false if the work must stop.</param>
     /// <param name="missed">Logs why a heartbeat failed.</param>
+    /// <param name="grace">How long the work continues after the lease may have expired, unless another worker is known to have it.</param>
     public LeaseKeeper(
         TimeSpan interval,
         TimeSpan lease,
         long lastBeat,
         Func<CancellationToken, Task<bool>> beat,
         Action<string> missed,
-        TimeProvider time
+        TimeProvider time,
+        TimeSpan grace = default
     )
     {
         Held = _held.Token;
@@ -45,7 +47,7 @@ public sealed class LeaseKeeper : IAsyncDisposable
                     {
                         // Catches everything: if this loop ended, the lease would expire unnoticed.
                         missed(exception.Message);
-                        holds = time.GetElapsedTime(lastBeat) < lease;
+                        holds = time.GetElapsedTime(lastBeat) < lease + grace;
                     }
                 } while (holds);
 

@@ -98,6 +98,10 @@ public sealed class WorkerOptions
     /// <summary>Maximum length of a broadcast in hours. It is ended after that.</summary>
     [Range(0.001, 24, ErrorMessage = Between)]
     public double LiveHoursMost { get; set; } = 12;
+
+    /// <summary>The lease of a live stream while the machine is overloaded.</summary>
+    [Range(5, 60, ErrorMessage = "Worker:BusyLiveLeaseSeconds must be between 5 and 60.")]
+    public double BusyLiveLeaseSeconds { get; set; } = 45;
 }
 
 /// <summary>

@@ -46,7 +46,13 @@ internal static class Format
         };
 
     /// <returns><c>H.264</c> for <c>h264</c>, <c>VP9</c> for <c>vp9</c>.</returns>
-    public static string? Codec(string? name) => name == "h264" ? "H.264" : name?.ToUpperInvariant();
+    public static string? Codec(string? name) =>
+        name?.ToUpperInvariant() switch
+        {
+            "H264" => "H.264",
+            "OPUS" => "Opus",
+            var other => other,
+        };
 
     public static string Percent(double share) => $"{Math.Clamp(share, 0, 1) * 100:0}%";
 }

@@ -284,6 +284,7 @@ public sealed class Platform : IAsyncLifetime
             ("Worker__Preset", "superfast"),
             ("Encoding__Optimize", "off"), // however long the run takes
             ("Encoding__Preset", "veryfast"),
+            ("Worker__BusyLiveLeaseSeconds", "5"), // other tests must not delay a takeover
             ("Worker__LivePreset", "superfast"),
             ("Worker__LivePixelsPerSecond", "20000000"), // set, because measuring it would start an extra process
             ("Cors__WriteOrigins__0", "https://example.com"),

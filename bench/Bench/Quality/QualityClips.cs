@@ -1,9 +1,7 @@
-using System.Security.Cryptography;
-
 namespace Bench.Quality;
 
 /// <param name="Path">The beginning of the clip's video, cut without encoding.</param>
-internal sealed record QualityClip(string Name, string Path, string Sha256);
+internal sealed record QualityClip(string Name, string Path);
 
 /// <summary>Finds real clips: those of three Debian packages, and the user's. docs/encoding.md credits them.</summary>
 internal static class QualityClips
@@ -25,7 +23,7 @@ internal static class QualityClips
         ("phone", "forensics-samples-files", $"{Forensics}/movie1/VID_20191220_170832.mp4", 2),
     ];
 
-    /// <summary>Keeps packages and measured points between runs.</summary>
+    /// <summary>Keeps the packages and their clips between runs.</summary>
     public static string Cache { get; } =
         Directory.CreateDirectory(Environment.GetEnvironmentVariable("QUALITY_CACHE") ?? "artifacts/quality").FullName;
 
@@ -70,6 +68,6 @@ internal static class QualityClips
         var path = Path.Combine(session.Scratch, $"{name}.mkv");
         var output = $"-map 0:v:0 -t {seconds} -c copy -map_metadata -1 -fflags +bitexact".Split(' ');
         await Tool.RunAsync(session.Scratch, [.. QualityMeter.Ffmpeg, "-fflags", "+genpts", "-i", source, .. output, path], ct);
-        return new(name, path, Convert.ToHexStringLower(SHA256.HashData(await File.ReadAllBytesAsync(path, ct))));
+        return new(name, path);
     }
 }

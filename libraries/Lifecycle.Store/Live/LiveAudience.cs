@@ -37,7 +37,8 @@ public sealed class LiveAudience(LifecycleDatabase database)
                 when s.status in ('COMPLETE', 'FAILED') then 'ended'
                 when coalesce(l.generation, 0) = 0 then 'scheduled'
                 when l.input_at < now() - interval '10 s' then 'interrupted' else 'live' end,
-            (v.state = 'READY' or s.playback_at is not null and l.generation > 0 and l.swept_at is null) is true, s.video_id, {Viewers},
+            (v.state = 'READY' or s.playback_at is not null and exists (select from live_segments where stream_id = s.id)) is true,
+            s.video_id, {Viewers},
             coalesce(s.entitlement, s.metadata ->> 'entitlement'), ('private' in (s.metadata ->> 'visibility', v.visibility)) is true,
             s.owner_id, {PrivateMedia.ChannelSql}
         from streams s left join live_sessions l on l.stream_id = s.id left join videos v on v.id = s.video_id
@@ -48,7 +49,8 @@ public sealed class LiveAudience(LifecycleDatabase database)
     public Task<ShownStream?> FindStreamAsync(string id, CancellationToken ct) =>
         database.Source.FirstAsync(
             ChannelIds.IsValid(id)
-                ? $"{StreamSql} and s.channel_id = $1 and not s.is_rehearsal and l.generation > 0 order by s.accepted_at desc limit 1"
+                ? $"{StreamSql} and s.channel_id = $1 and not s.is_rehearsal and (l.generation > 0 or v.id is not null)"
+                    + " order by s.accepted_at desc limit 1"
                 : $"{StreamSql} and s.id = $1",
             [id],
             row => new ShownStream(

@@ -22,6 +22,9 @@ public sealed record ClaimedSession(
     /// <summary>A channel's own <see cref="StreamOptions.ResumeWithinSeconds"/>.</summary>
     public int? ReconnectSeconds { get; init; }
 
+    /// <summary>How long a heartbeat keeps the session.</summary>
+    public TimeSpan Lease { get; init; } = LiveSessionLifecycle.Lease;
+
     public bool IsLowLatency { get; init; }
 
     public bool AllowsPassthrough { get; init; }
@@ -31,7 +34,14 @@ public sealed record ClaimedSession(
 /// <param name="LiveSlots">Slots that are free or can be freed for a broadcast.</param>
 /// <param name="FreeSlots">Slots that are free now. Recordings use only these, because they can wait.</param>
 /// <param name="After">How long a broadcast must have waited, so that an idle worker claims it before one that must postpone tasks.</param>
-public sealed record LiveRoom(int LiveSlots, int FreeSlots, TimeSpan After);
+public sealed record LiveRoom(int LiveSlots, int FreeSlots, TimeSpan After)
+{
+    /// <summary>The streams that the worker has. After a late heartbeat, it must not take one from itself.</summary>
+    public IReadOnlyList<string> Running { get; init; } = [];
+
+    /// <summary>How long the claim keeps the session.</summary>
+    public TimeSpan Lease { get; init; } = LiveSessionLifecycle.Lease;
+}
 
 /// <param name="Away">The time since media last arrived, or <see langword="null"/> if none ever has.</param>
 /// <param name="Age">The age of the broadcast, or <see langword="null"/> if no segment is listed yet.</param>
@@ -46,9 +56,10 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
     /// <summary>A session takes fewer slots than it has reserved if no worker has offered them all for two seconds.</summary>
     private const string FirstDue = """
         select stream_id from live_sessions
-        where ($1 > 0 and state in ('reserved', 'encoding') and case state when 'reserved' then run_after else lease_until end
+        where stream_id <> all($4) and (
+            ($1 > 0 and state in ('reserved', 'encoding') and case state when 'reserved' then run_after else lease_until end
                 <= now() - $2 - case when slots > $1 then interval '2 s' else interval '0' end)
-           or (state = 'recording' and run_after <= now() and (lease_until is null or lease_until < now()) and $3 > 0)
+            or (state = 'recording' and run_after <= now() and (lease_until is null or lease_until < now()) and $3 > 0))
         order by state = 'recording', run_after limit 1
         """;
 
@@ -60,7 +71,8 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
         var connection = transaction.Connection;
         // The candidate is read without a lock, because the stream must be locked first. The next poll repeats a lost race.
         if (
-            await connection.ScalarAsync<string>(FirstDue, [room.LiveSlots, room.After, room.FreeSlots], ct) is not { } streamId
+            await connection.ScalarAsync<string>(FirstDue, [room.LiveSlots, room.After, room.FreeSlots, room.Running.ToArray()], ct)
+                is not { } streamId
             || await StreamTransitions.LockAsync(transaction, streamId, ct) is not { } stream
             || await StreamTransitions.LockSessionAsync(transaction, streamId, ct) is not { } session
             || !await connection.ScalarAsync<bool>(
@@ -92,7 +104,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
             returning lease_token, slots, attempt, input_at is not null, ingest_endpoints::text, publisher_ingest, reconnect_seconds,
                 metadata ->> 'latency' ilike 'low' is true, metadata ->> 'passthrough' ilike 'false' is not true
             """,
-            [streamId, LiveSessionLifecycle.Table.NameOf(next), LiveSessionLifecycle.Lease, workerId, room.LiveSlots],
+            [streamId, LiveSessionLifecycle.Table.NameOf(next), room.Lease, workerId, room.LiveSlots],
             row => new ClaimedSession(
                 streamId,
                 next,
@@ -149,7 +161,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
             [
                 session.StreamId,
                 session.LeaseToken,
-                LiveSessionLifecycle.Lease,
+                session.Lease,
                 inputAge,
                 report is null ? null : JsonSerializer.Serialize(report, StreamJson.Default.InputReport),
             ],

@@ -70,7 +70,12 @@ public sealed class ChannelEmbedTests(Platform platform)
             await owner.PressAsync("End the broadcast");
             await owner.ConfirmAsync();
             await page.GetByText("See the last broadcast").WaitForAsync();
-            await platform.EndsAsync(broadcast.GetProperty("videoId").GetGuid(), "READY");
+            const string IsReady = "select exists (select from videos where id = $1 and state = 'READY')"; // a rehearsal's has no public status
+            await Poll.UntilAsync(
+                () => platform.Store.ScalarAsync<bool>(IsReady, broadcast.GetProperty("videoId").GetGuid()),
+                Library.EndsWithin,
+                "the recording"
+            );
             return $"{broadcast.GetProperty("videoId")}";
         }
 

@@ -15,7 +15,7 @@ public sealed class LowLatencyPlaybackTests(Platform platform)
         await using var broadcaster = Broadcaster.Push(await stream.PushUrlAsync());
         await stream.StatusAsync("LIVE", Timely.Within(60));
         await visitor.Page.GotoAsync($"/live/{stream.Id}");
-        await visitor.PlayAsync();
+        await visitor.VideoAsync("!video.paused && video.played.length");
         var player = visitor.Page.Locator("hls-video");
         await player.EvaluateAsync(
             """

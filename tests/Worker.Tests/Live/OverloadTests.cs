@@ -6,7 +6,7 @@ namespace Worker.Tests.Live;
 /// <summary>Tests that the recording has every frame that the ingest has received, whatever becomes of the encoder.</summary>
 public sealed class OverloadTests(Servers servers) : LiveTest(servers)
 {
-    private static readonly TimeSpan _long = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan _long = TimeSpan.FromMinutes(2);
 
     [Fact]
     [Trait("Category", "Thorough")]
@@ -85,7 +85,9 @@ public sealed class OverloadTests(Servers servers) : LiveTest(servers)
         ];
         var tags = await TagsAsync(30);
         var ids = await Task.WhenAll(cases.Select((_, i) => ProvisionAsync($"case-{i}", latency)));
-        await using var worker = WorkerProcess.Start(Store, ("Worker:Slots", $"{cases.Length}"));
+        (string, string)[] settings = [("Worker:Slots", $"{cases.Length}"), ("Worker:BusyLiveLeaseSeconds", "45")];
+        await using var worker = WorkerProcess.Start(Store, settings);
+        await using var rival = WorkerProcess.Start(Store, settings); // would take over an expired lease
         await Ingest.UntilPlayedAsync(Patience, cases.Length);
         var sent = Array.ConvertAll(cases, faults =>
             (from tag in tags let bent = faults.Apply(tag, 0) where bent is not null select (tag.Milliseconds, Tag: (FlvTag)bent)).ToList()

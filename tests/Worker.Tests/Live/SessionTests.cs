@@ -33,6 +33,16 @@ public sealed class SessionTests(Servers servers) : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _store.DisposeAsync();
 
+    [Fact]
+    public async Task A_worker_whose_heartbeat_is_late_does_not_take_its_own_broadcast_over()
+    {
+        var id = await _store.ProvisionAsync("rtmp://127.0.0.1/live/x");
+        var session = await ClaimAsync();
+        await _store.ExecuteAsync("update live_sessions set lease_until = now() - interval '9 s'");
+        Assert.Null(await _queue.ClaimAsync("starved", _room with { Running = [id] }, Ct));
+        Assert.NotNull(await _queue.RenewAsync(session, null, null, Ct));
+    }
+
     /// <summary>The pool has eight slots, of which one owner can have four.</summary>
     [Fact]
     public async Task A_stream_gets_the_slots_it_asks_for_as_far_as_its_share_and_one_worker_allow()

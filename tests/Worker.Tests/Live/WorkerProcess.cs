@@ -24,6 +24,7 @@ internal sealed class WorkerProcess : IAsyncDisposable
             ("ChunkStore:MetadataUrl", "http://127.0.0.1:0"), // the default is that of a platform on this machine
             ("Worker:LivePixelsPerSecond", "40000000"),
             ("Worker:LivePreset", "ultrafast"),
+            ("Worker:BusyLiveLeaseSeconds", "5"), // other tests must not delay a takeover
             ("Streams:ResumeWithinSeconds", "8"),
             ("FaultPoints:Directory", Faults),
         ];
