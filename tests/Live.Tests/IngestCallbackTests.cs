@@ -57,13 +57,14 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
         await using var ingest = await IngestHost.StartAsync($"LiveApi={live.Host.Http.BaseAddress!.Authority}", "CheckSeconds=0.1");
         using var worker = await ingest.PlayAsync($"{id}?key={PlayKey(id)}");
         using var broadcaster = await ingest.PublishAsync($"{id}?key={await live.Host.KeyAsync(id)}");
-        Assert.Equal(204, await AskAsync("publish_check", id, await live.Host.KeyAsync(id)));
+        var key = await live.Host.KeyAsync(id);
+        Assert.Equal(204, await AskAsync("publish_check", id, key));
 
         Assert.Equal(200, (await live.Host.PutAsync(Requests.Status(id, "FAILED"))).Status);
 
         await broadcaster.ClosedAsync();
         await ingest.LoggedAsync("The stream has failed");
-        Assert.Equal(403, await AskAsync("publish", id, await live.Host.KeyAsync(id)));
+        Assert.Equal(403, await AskAsync("publish", id, key));
     }
 
     [Fact]
