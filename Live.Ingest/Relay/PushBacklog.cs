@@ -12,8 +12,10 @@ internal sealed class PushBacklog
 
     public long Bytes { get; private set; }
 
-    /// <summary>Whether a worker has received some of the push.</summary>
-    public bool WasPlayed { get; set; }
+    public long PlayedTags { get; set; }
+
+    /// <summary>Whether a worker has left within the first half minute or so, as it does when it refuses a push.</summary>
+    public bool SeemsRefused => PlayedTags is > 0 and < 2500;
 
     public void Add(RtmpMessage tag)
     {
@@ -36,7 +38,7 @@ internal sealed class PushBacklog
     {
         RtmpMessage[] taken = [.. _headers.Current(), .. _tags];
         Trim(0);
-        WasPlayed = true;
+        PlayedTags += taken.Length;
         return taken;
     }
 }

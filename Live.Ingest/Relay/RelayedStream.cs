@@ -48,7 +48,7 @@ internal sealed class RelayedStream(TimeProvider time)
             }
 
             _publisher = client;
-            _ended.RemoveAll(push => push.WasPlayed); // the worker may have left because it refused the push
+            _ended.RemoveAll(push => push.SeemsRefused); // or it would be refused again, in place of this one
             SendToPlayers(ServerMessages.BroadcastStarted);
             return true;
         }
@@ -115,7 +115,7 @@ internal sealed class RelayedStream(TimeProvider time)
         {
             // It must fit into a player's own backlog, with room for what arrives meanwhile.
             var (isPlayed, limit) = (_players.Count > _finished.Count, _publisher?.MaxBacklogBytes * 7 / 8 ?? 0);
-            _backlog.WasPlayed |= isPlayed;
+            _backlog.PlayedTags += isPlayed ? 1 : 0;
             _backlog.Add(tag);
             _backlog.Trim(isPlayed ? 0 : limit - _ended.Sum(push => push.Bytes));
             SendToPlayers(tag);

@@ -37,7 +37,8 @@ internal sealed partial class RtmpsCertificate(IOptions<RtmpsOptions> options, I
                 if (_current is null)
                 {
                     throw new InvalidOperationException(
-                        $"Rtmps:CertificateFile and Rtmps:KeyFile must be a certificate and its key as PEM. {exception.Message}"
+                        $"Rtmps:CertificateFile and Rtmps:KeyFile must be a certificate and its key as PEM. {exception.Message}",
+                        exception
                     );
                 }
 

@@ -24,6 +24,7 @@ internal sealed partial class ConnectionRunner(
     private const int BufferBytes = 64 << 10;
 
     private static readonly TimeSpan _flushWithin = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan _usualFlush = TimeSpan.FromSeconds(3);
 
     /// <param name="url">The input's URL. It can contain a key and is never logged.</param>
     /// <param name="patience">Timeout for the first bytes.</param>
@@ -72,7 +73,7 @@ internal sealed partial class ConnectionRunner(
 
         var begun = time.GetTimestamp();
         var first = broadcast.Next();
-        var end = await RunAsync(broadcast, first, url, folder, puller.Output, buffer, bytes, stop, held);
+        var end = await RunAsync(broadcast, first, url, folder, puller, buffer, bytes, stop, held);
         metrics.GenerationEnded(end.Why);
         Log.Ended(logger, broadcast.Session.StreamId, first.Index, end.Why, time.GetElapsedTime(begun).TotalSeconds, end.Detail);
         return end;
@@ -112,7 +113,7 @@ internal sealed partial class ConnectionRunner(
         Generation first,
         string url,
         string folder,
-        Stream input,
+        FfmpegPipe puller,
         byte[] buffer,
         int bytes,
         CancellationToken stop,
@@ -128,7 +129,7 @@ internal sealed partial class ConnectionRunner(
         broadcast.Report = () => feed.Report(encoder.Plan, encoder.IsOverloaded, time.GetUtcNow());
         InputConnection connection = new(broadcast, feed, recorder, time);
 
-        var reading = connection.ReadAsync(input, buffer, bytes, ending.Token, held);
+        var reading = connection.ReadAsync(puller.Output, buffer, bytes, ending.Token, held);
         var encoding = encoder.RunAsync(first, giveUp.Token);
         (GenerationEnd Why, string Detail) end;
         try
@@ -140,7 +141,9 @@ internal sealed partial class ConnectionRunner(
             await ending.CancelAsync();
         }
 
+        var ended = time.GetTimestamp();
         giveUp.CancelAfter(_flushWithin);
+        await puller.KillAsync(); // from now on the ingest keeps what arrives
         try
         {
             await Task.WhenAll(reading, encoding); // also waits for the encoder if the input was refused
@@ -164,7 +167,8 @@ internal sealed partial class ConnectionRunner(
         }
 
         await recorder.CompleteAsync(keep.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (end.Why is not (GenerationEnd.InputEnded or GenerationEnd.InputStalled or GenerationEnd.InputRefused))
+        var hasLeft = end.Why is GenerationEnd.InputEnded or GenerationEnd.InputStalled && time.GetElapsedTime(ended) < _usualFlush;
+        if (!hasLeft && end.Why != GenerationEnd.InputRefused)
         {
             // The input was not read during the flush. That time must not count as the broadcaster's absence.
             broadcast.Seen();

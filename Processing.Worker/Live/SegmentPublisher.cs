@@ -15,7 +15,7 @@ internal sealed class SegmentPublisher(
     TimeProvider time
 )
 {
-    /// <summary>Makes a short segment of the parts that an earlier encoder has left without one, so that nothing listed is withdrawn.</summary>
+    /// <summary>Makes a short segment of the parts that an earlier encoder has left, so that nothing listed is withdrawn.</summary>
     /// <returns>Where the next generation begins, or <see langword="null"/> if this worker no longer holds the session.</returns>
     public async Task<GenerationStart?> CloseOpenSegmentAsync(Generation generation, CancellationToken ct)
     {
@@ -35,7 +35,7 @@ internal sealed class SegmentPublisher(
         {
             var content = await StoreRetry.UntilDoneAsync(within => ReadAsync(track, within), time, ct);
             var key = generation.KeyOf($"{track.Key}-closed-{track.First().Sequence}.m4s");
-            return await PutAsync(track.Key, key, content, track.Sum(part => part.Seconds), track.First().At, ct);
+            return await PutAsync(track.Key, key, content, track.Sum(part => part.Seconds), new(track.First().At), ct);
         }
     }
 
@@ -61,7 +61,8 @@ internal sealed class SegmentPublisher(
             );
             var parts = PutAllAsync(plan.IsLowLatency ? [set] : [], $"{index:D5}.{open.Count - 1}");
             var whole = PutAllAsync(endsSegment ? open : [], $"{index:D5}");
-            await Task.WhenAll(tracks, parts, whole, endsSegment ? recorder.KeptAsync(ct) : Task.CompletedTask); // the recording has every segment
+            // The recording must have every segment that is listed.
+            await Task.WhenAll(tracks, parts, whole, endsSegment ? recorder.KeptAsync(ct) : Task.CompletedTask);
 
             var (start, end) = (set.Min(cut => cut.StartMilliseconds), set.Max(cut => cut.EndMilliseconds));
             SegmentSet listed = new(

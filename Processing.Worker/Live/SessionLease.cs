@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Live;
 using Processing.Worker.Tasks;
+using VideoPlatform.Portability;
 
 namespace Processing.Worker.Live;
 

@@ -2,7 +2,7 @@ using Streaming.Api.Delivery;
 
 namespace Streaming.Api.Live;
 
-/// <summary>Lets requests wait for a part. One loop asks the database for all of them, at a pace that their number does not change.</summary>
+/// <summary>Lets requests wait for a part. One loop asks the database for all of them, however many they are.</summary>
 internal sealed partial class LiveStream
 {
     private static readonly TimeSpan _maxWait = TimeSpan.FromSeconds(3 * LivePresentation.TargetSeconds);

@@ -9,6 +9,7 @@ interface Status {
   startTime?: string;
   viewers: number;
   streamId?: string;
+  manifest?: string;
 }
 
 const pollEvery = 3000;
@@ -31,7 +32,7 @@ async function poll(): Promise<void> {
   const announcement = `${status.title} ${status.startTime}`;
   announced ??= announcement;
   const isSameStream = status.streamId === screen.dataset.stream;
-  if (isSameStream && status.state === screen.dataset.state && announced === announcement) return;
+  if (isSameStream && status.state === screen.dataset.state && announced === announcement && !status.manifest === !video) return;
   if (isSameStream && status.state === 'recorded' && isPlaying && video.readyState > 2) return; // a viewer who is behind sees the end
   if (await refresh()) announced = announcement;
   if (!video?.isConnected) video?.api?.destroy();

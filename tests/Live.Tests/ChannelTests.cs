@@ -106,7 +106,7 @@ public sealed class ChannelTests(LiveFixture live) : IClassFixture<LiveFixture>
         var abandoned = (await BeginAsync(owner))!;
         await live.Host.Get<ChannelBroadcasts>().EndAbandonedAsync(Ct);
         Assert.Equal(abandoned, await BeginAsync(owner));
-        await live.Store.ExecuteAsync("update streams set accepted_at = now() - interval '61 s' where id = $1", abandoned);
+        await live.Store.ExecuteAsync("update streams set accepted_at = now() - interval '121 s' where id = $1", abandoned);
         await live.Host.Get<ChannelBroadcasts>().EndAbandonedAsync(Ct);
         Assert.Equal("closed", await live.Store.ScalarAsync<string>("select state from live_sessions where stream_id = $1", abandoned));
 

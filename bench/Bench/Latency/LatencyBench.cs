@@ -113,7 +113,8 @@ internal static class LatencyBench
         await Task.Delay(TimeSpan.FromSeconds(Seconds), TimeProvider.System, ct);
         var rate = (await database.ScalarAsync<double>(Count, [], ct) - before) / Seconds;
         Session.Print(
-            $"{viewers} waiting: {rate:0} statements and {responses / Seconds} playlists a second, {100.0 * hits / responses:0} % from the gateway"
+            $"{viewers} waiting: {rate:0} statements and {responses / Seconds} playlists a second, "
+                + $"{100.0 * hits / responses:0} % from the gateway"
         );
         Volatile.Write(ref isOver, true);
         await watching;

@@ -46,7 +46,7 @@ public sealed class ChannelBroadcasts(
         const string Abandoned = """
             select s.id from streams s join live_sessions l on l.stream_id = s.id
             where s.channel_id is not null and s.status = 'PROVISIONING' and l.publishers = 0
-                and greatest(l.input_at, l.published_at, s.accepted_at) < now() - interval '1 minute' limit 100
+                and greatest(l.input_at, l.published_at, s.accepted_at) < now() - interval '2 minutes' limit 100
             """;
         foreach (var id in await database.Source.ListAsync(Abandoned, [], row => row.GetString(0), ct))
         {

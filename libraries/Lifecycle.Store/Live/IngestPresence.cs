@@ -24,7 +24,10 @@ public sealed class IngestPresence(LifecycleDatabase database)
 
     public Task RemovePublisherAsync(string streamId, string ingest, CancellationToken ct) =>
         database.Source.ExecuteAsync(
-            "update live_sessions set publishers = publishers - 1 where stream_id = $1 and publisher_ingest = $2 and publishers > 0",
+            """
+            update live_sessions set publishers = publishers - 1, published_at = case publishers when 1 then now() else published_at end
+            where stream_id = $1 and publisher_ingest = $2 and publishers > 0
+            """,
             [streamId, ingest],
             ct
         );

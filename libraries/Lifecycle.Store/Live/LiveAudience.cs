@@ -45,13 +45,17 @@ public sealed class LiveAudience(LifecycleDatabase database)
         where s.taken_down_at is null and coalesce(s.persisted_at, s.playback_at) is not null and v.state is distinct from 'DELETED'
         """;
 
+    /// <summary>Anyone can find a public channel, so it does not lead to an unlisted recording.</summary>
+    private const string LatestOfChannelSql = $"""
+        {StreamSql} and s.channel_id = $1 and not s.is_rehearsal and (l.generation > 0 or v.id is not null)
+            and (v.visibility = 'unlisted' and (select visibility from channels where id = $1) = 'public') is not true
+        order by s.accepted_at desc limit 1
+        """;
+
     /// <summary>Reads a stream, or a channel's latest broadcast that was shown.</summary>
     public Task<ShownStream?> FindStreamAsync(string id, CancellationToken ct) =>
         database.Source.FirstAsync(
-            ChannelIds.IsValid(id)
-                ? $"{StreamSql} and s.channel_id = $1 and not s.is_rehearsal and (l.generation > 0 or v.id is not null)"
-                    + " order by s.accepted_at desc limit 1"
-                : $"{StreamSql} and s.id = $1",
+            ChannelIds.IsValid(id) ? LatestOfChannelSql : $"{StreamSql} and s.id = $1",
             [id],
             row => new ShownStream(
                 row.GetString(0),

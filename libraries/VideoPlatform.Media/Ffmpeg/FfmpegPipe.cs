@@ -21,9 +21,11 @@ internal sealed class FfmpegPipe(Process process, FfmpegPipeCommand command, Tim
         return (code, command.Secret is { } secret ? messages.Replace(secret, "the input") : messages);
     }
 
+    public Task KillAsync() => _child.KillAsync(_killWait, time);
+
     public async ValueTask DisposeAsync()
     {
-        await _child.KillAsync(_killWait, time);
+        await KillAsync();
         process.Dispose();
     }
 }

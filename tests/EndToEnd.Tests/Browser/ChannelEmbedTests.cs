@@ -70,7 +70,7 @@ public sealed class ChannelEmbedTests(Platform platform)
             await owner.PressAsync("End the broadcast");
             await owner.ConfirmAsync();
             await page.GetByText("See the last broadcast").WaitForAsync();
-            const string IsReady = "select exists (select from videos where id = $1 and state = 'READY')"; // a rehearsal's has no public status
+            const string IsReady = "select exists (select from videos where id = $1 and state = 'READY')"; // it can be private
             await Poll.UntilAsync(
                 () => platform.Store.ScalarAsync<bool>(IsReady, broadcast.GetProperty("videoId").GetGuid()),
                 Library.EndsWithin,

@@ -23,7 +23,7 @@ public sealed class LowLatencyPlaybackTests(Platform platform)
               Object.assign(window, { parts: 0, failures: [] });
               video.currentTime = video.api.liveSyncPosition;
               video.api.on('hlsFragBuffered', (_, loaded) => parts += loaded.part ? 1 : 0);
-              video.api.on('hlsError', (_, error) => (error.fatal || /LoadError|Parsing/.test(error.details)) && failures.push(error.details));
+              video.api.on('hlsError', (_, { fatal, details }) => (fatal || /LoadError|Parsing/.test(details)) && failures.push(details));
             }
             """
         );

@@ -1,7 +1,7 @@
-namespace Processing.Worker.Live;
+namespace VideoPlatform.Portability;
 
 /// <summary>Says whether so many threads wait for the machine's cores that a process can stall for seconds.</summary>
-internal static class MachineLoad
+public static class MachineLoad
 {
     private const string Statistics = "/proc/stat";
     private const int BusyThreadsPerCore = 5;
