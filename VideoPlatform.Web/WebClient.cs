@@ -43,10 +43,10 @@ public static class WebClient
             new ExceptionHandlerOptions
             {
                 ExceptionHandlingPath = "/error",
-                StatusCodeSelector = ApiException.StatusOf,
+                StatusCodeSelector = PlatformApi.StatusOf,
                 AllowStatusCode404Response = true,
                 CreateScopeForErrors = true,
-                SuppressDiagnosticsCallback = failure => failure.Exception is ApiException, // the API has logged it
+                SuppressDiagnosticsCallback = failure => failure.Exception is VideoPlatformException, // the API has logged it
             }
         );
         app.UseStatusCodePagesWithReExecute("/error", "?error={0}", createScopeForStatusCodePages: true);

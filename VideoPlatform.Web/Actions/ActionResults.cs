@@ -40,7 +40,7 @@ internal static class ActionResults
         {
             return await next(invocation);
         }
-        catch (ApiException refusal)
+        catch (VideoPlatformException refusal)
         {
             return Answer(invocation.HttpContext, refusal.Message, null, true, (int)refusal.Status);
         }

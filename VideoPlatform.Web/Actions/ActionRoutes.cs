@@ -29,6 +29,7 @@ internal static class ActionRoutes
         own.MapUserActions();
         own.MapRestreamActions();
         own.MapChannelActions();
+        own.MapWebhookActions();
         own.MapGet("/events", EventsAsync);
         app.MapGet("/oembed", OEmbed.AnswerAsync);
     }

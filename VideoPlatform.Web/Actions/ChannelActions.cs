@@ -68,7 +68,7 @@ internal static class ChannelActions
             playlistId = form["playlist"] is [{ Length: > 0 } playlist] ? playlist : null,
             nextStartAt = form["next"] is [{ Length: > 0 } next] ? $"{next}Z" : null, // the page's script sends UTC too
         };
-        using var changed = await api.SendAsync(HttpMethod.Patch, PathOf(id), settings);
+        using var changed = await api.SendAsync(HttpMethod.Patch, PathOf(id), JsonContent.Create(settings)); // with its nulls
         return context.Done("Saved.");
     }
 }

@@ -63,7 +63,7 @@ internal static class CourseActions
     {
         if (form["videos"].ToArray() is not [_, ..] videoIds)
         {
-            throw new ApiException(HttpStatusCode.BadRequest, context.Say("Choose at least one video."));
+            throw new VideoPlatformException(HttpStatusCode.BadRequest, context.Say("Choose at least one video."));
         }
 
         using var added = await api.SendAsync(HttpMethod.Post, $"/api/v1/playlists/{id}/videos", new { videoIds });

@@ -89,5 +89,5 @@ internal static class EditActions
         string.IsNullOrWhiteSpace(text)
             ? null
             : Timecode.Read(text)
-                ?? throw new ApiException(HttpStatusCode.BadRequest, context.Say("Write a time as 1:05.5, or in seconds."));
+                ?? throw new VideoPlatformException(HttpStatusCode.BadRequest, context.Say("Write a time as 1:05.5, or in seconds."));
 }

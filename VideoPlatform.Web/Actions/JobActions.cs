@@ -56,7 +56,7 @@ internal static class JobActions
     {
         var newest = await api.GetAsync<DeadLetterPage>($"/api/v1/dlq?limit={Newest}");
         var letter = newest.Entries.FirstOrDefault(entry => (of == "jobs" ? entry.JobId : entry.VideoId) == id)
-            ?? throw new ApiException(HttpStatusCode.NotFound, context.Say("It cannot run again. Upload the video once more."));
+            ?? throw new VideoPlatformException(HttpStatusCode.NotFound, context.Say("It cannot run again. Upload the video once more."));
         return await ReplayAsync(context, api, letter.Id);
     }
 

@@ -66,7 +66,7 @@ internal static class ModerationActions
             : decimal.TryParse(gigabytes, NumberStyles.Float, CultureInfo.InvariantCulture, out var size)
             && size is >= 0 and <= MaxGigabytes
                 ? (long)Math.Ceiling(size * BytesPerGigabyte)
-            : throw new ApiException(HttpStatusCode.BadRequest, context.Say("Enter a number of gigabytes, such as 50 or 0.5."));
+            : throw new VideoPlatformException(HttpStatusCode.BadRequest, context.Say("Enter a number of gigabytes, such as 50 or 0.5."));
         using var set = await api.SendAsync(HttpMethod.Put, path, new { bytes });
         return context.Done("Saved.");
     }

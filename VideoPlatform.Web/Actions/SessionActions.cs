@@ -42,7 +42,7 @@ internal static class SessionActions
                         : api.SendAsync(HttpMethod.Delete, "/api/v1/auth/logins", null)
                 );
             }
-            catch (ApiException refusal) when (refusal.Status == HttpStatusCode.Unauthorized) // the login has ended already
+            catch (VideoPlatformException refusal) when (refusal.Status == HttpStatusCode.Unauthorized) // the login has ended already
             { }
 
             SessionCookie.Delete(context);

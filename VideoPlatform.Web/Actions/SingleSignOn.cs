@@ -150,7 +150,7 @@ internal static partial class SingleSignOn
                 next == Start ? null : next
             );
         }
-        catch (ApiException refusal)
+        catch (VideoPlatformException refusal)
         {
             return context.Refuse(refusal.Message, intent == Connect ? "/account" : "/sign-in");
         }

@@ -1,7 +1,5 @@
 using System.Net;
 using System.Net.Http.Headers;
-using System.Net.Sockets;
-using System.Text.Json;
 using VideoPlatform.ServiceDefaults;
 
 namespace VideoPlatform.Web.Api;
@@ -10,7 +8,7 @@ namespace VideoPlatform.Web.Api;
 /// Calls the platform's public API in the visitor's name: with the session's token and the visitor's address, so that the API's rules and
 /// limits hold for each visitor.
 /// </summary>
-/// <exception cref="ApiException">The API refused the request.</exception>
+/// <exception cref="VideoPlatformException">The API refused the request.</exception>
 /// <exception cref="HttpRequestException">No replica of the service is reachable.</exception>
 internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor)
 {
@@ -22,23 +20,26 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
     public const string SharedPath = "/api/v1/public/shared",
         ShareHeader = "X-Share-Link";
 
-    private static readonly JsonSerializerOptions _snakeCase = new(JsonSerializerDefaults.Web)
-    {
-        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
-        DefaultIgnoreCondition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull,
-    };
-
-    /// <summary>The Stream orchestration API writes camelCase.</summary>
-    private static readonly JsonSerializerOptions _camelCase = new(JsonSerializerDefaults.Web);
+    /// <summary>Without retries, because a visitor is waiting.</summary>
+    public VideoPlatformClient Client { get; } = new(http, new() { Endpoint = new("http://upload-api"), RetryFor = TimeSpan.Zero, Prepare = request => Address(request, accessor.HttpContext) });
 
     private CancellationToken Aborted => accessor.HttpContext?.RequestAborted ?? CancellationToken.None;
 
+    /// <summary>The status of the page that shows an exception.</summary>
+    public static int StatusOf(Exception exception) =>
+        exception switch
+        {
+            VideoPlatformException refusal => (int)refusal.Status,
+            HttpRequestException => StatusCodes.Status503ServiceUnavailable,
+            BadHttpRequestException bad => bad.StatusCode,
+            _ => StatusCodes.Status500InternalServerError,
+        };
+
+    /// <summary>An API of an earlier release, during an upgrade, lacks the route and has the defaults.</summary>
+    public async Task<SignInOptions> SignInOptionsAsync() => await FindAsync<SignInOptions>(SignInOptions.Path) ?? SignInOptions.Default;
+
     /// <param name="accept">A status besides 2xx whose body is the resource too.</param>
-    public async Task<T> GetAsync<T>(string path, HttpStatusCode? accept = null)
-    {
-        using var response = await SendAsync(HttpMethod.Get, path, null, accept: accept);
-        return await ReadAsync<T>(path, response);
-    }
+    public Task<T> GetAsync<T>(string path, HttpStatusCode? accept = null) => Client.SendAsync<T>(new(HttpMethod.Get, path) { Accepts = accept }, Aborted);
 
     /// <returns><see langword="null"/> if the resource does not exist, or not for this visitor.</returns>
     public async Task<T?> FindAsync<T>(string path)
@@ -48,7 +49,7 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         {
             return await GetAsync<T>(path);
         }
-        catch (ApiException refusal) when (refusal.Status is HttpStatusCode.NotFound or HttpStatusCode.Forbidden)
+        catch (VideoPlatformException refusal) when (refusal.Status is HttpStatusCode.NotFound or HttpStatusCode.Forbidden)
         {
             return null;
         }
@@ -62,7 +63,7 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         {
             return await GetAsync<T>(path);
         }
-        catch (Exception exception) when (exception is ApiException or HttpRequestException)
+        catch (Exception exception) when (exception is VideoPlatformException or HttpRequestException)
         {
             return null;
         }
@@ -80,103 +81,66 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         {
             return await SendAsync<IssuedPlaybackToken>(HttpMethod.Post, $"/api/v1/videos/{videoId}/playback-tokens", limits);
         }
-        catch (ApiException refusal) when (refusal.Status is HttpStatusCode.NotFound or HttpStatusCode.Forbidden)
+        catch (VideoPlatformException refusal) when (refusal.Status is HttpStatusCode.NotFound or HttpStatusCode.Forbidden)
         {
             return null;
         }
     }
 
-    public async Task<T> SendAsync<T>(HttpMethod method, string path, object body)
-    {
-        using var response = await SendAsync(method, path, body);
-        return await ReadAsync<T>(path, response);
-    }
+    public Task<T> SendAsync<T>(HttpMethod method, string path, object body) => Client.SendAsync<T>(new(method, path, body), Aborted);
 
     /// <returns>A successful response. The caller disposes of it.</returns>
-    public async Task<HttpResponseMessage> SendAsync(
-        HttpMethod method,
-        string path,
-        object? body,
-        bool asStream = false,
-        HttpStatusCode? accept = null,
-        string? ifMatch = null
-    )
+    public Task<HttpResponseMessage> SendAsync(HttpMethod method, string path, object? body, bool asStream = false, HttpStatusCode? accept = null, string? ifMatch = null)
     {
-        using HttpRequestMessage request = new(method, $"http://{ServiceOf(path)}{path}");
-        if (body is not null)
-        {
-            request.Content = body as HttpContent ?? JsonContent.Create(body, body.GetType(), options: OptionsFor(path));
-        }
+        return Client.SendAsync(new(method, path, body) { IsStreamed = asStream, Accepts = accept, Prepare = AddConditions }, Aborted);
 
-        if (ifMatch is not null)
+        void AddConditions(HttpRequestMessage request)
         {
-            request.Headers.IfMatch.Add(EntityTagHeaderValue.TryParse(ifMatch, out var tag) ? tag : new("\"\""));
-        }
-
-        if (accessor.HttpContext is { } context)
-        {
-            if (SessionCookie.Read(context) is { } token)
+            if (ifMatch is not null)
             {
-                request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
+                request.Headers.IfMatch.Add(EntityTagHeaderValue.TryParse(ifMatch, out var tag) ? tag : new("\"\""));
             }
 
-            if (path == SharedPath)
+            if (asStream && accessor.HttpContext?.Request is { } own && own.GetTypedHeaders() is { Range: not null })
             {
-                request.Headers.Add(ShareHeader, Uri.EscapeDataString(context.Request.Headers[ShareHeader].ToString()));
+                request.Headers.TryAddWithoutValidation("Range", [.. own.Headers.Range]);
+                request.Headers.TryAddWithoutValidation("If-Range", [.. own.Headers.IfRange]);
             }
-
-            request.ForwardClient(context);
-            request.Headers.Referrer = new($"{context.Request.Scheme}://{context.Request.Host}/"); // the page that plays
-            request.Headers.UserAgent.TryParseAdd(context.Request.Headers.UserAgent.ToString()); // names the login in the account's list
-            if (asStream && context.Request.GetTypedHeaders() is { Range: not null })
-            {
-                request.Headers.TryAddWithoutValidation("Range", [.. context.Request.Headers.Range]);
-                request.Headers.TryAddWithoutValidation("If-Range", [.. context.Request.Headers.IfRange]);
-            }
-        }
-
-        var completion = asStream ? HttpCompletionOption.ResponseHeadersRead : HttpCompletionOption.ResponseContentRead;
-        var response = await TransmitAsync(request, completion);
-        if (response.IsSuccessStatusCode || response.StatusCode == accept)
-        {
-            return response;
-        }
-
-        using (response)
-        {
-            throw await ApiException.ReadAsync(response, Aborted);
         }
     }
 
-    private async Task<HttpResponseMessage> TransmitAsync(HttpRequestMessage request, HttpCompletionOption completion)
+    /// <summary>Sends a request to its service instead of a gateway, in the visitor's name.</summary>
+    private static void Address(HttpRequestMessage request, HttpContext? context)
     {
-        try
+        var path = request.RequestUri!.AbsolutePath;
+        request.RequestUri = new($"http://{ServiceOf(path)}{request.RequestUri.PathAndQuery}");
+        if (context is null)
         {
-            return await http.SendAsync(request, completion, Aborted);
+            return;
         }
-        catch (SocketException exception) // the handler lets this through if a dying replica resets a new connection
-        {
-            throw new HttpRequestException(HttpRequestError.ConnectionError, exception.Message, exception);
-        }
-    }
 
-    private async Task<T> ReadAsync<T>(string path, HttpResponseMessage response) =>
-        (await response.Content.ReadFromJsonAsync<T>(OptionsFor(path), Aborted))!;
+        if (SessionCookie.Read(context) is { } token)
+        {
+            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
+        }
+
+        if (path == SharedPath)
+        {
+            request.Headers.Add(ShareHeader, Uri.EscapeDataString(context.Request.Headers[ShareHeader].ToString()));
+        }
+
+        request.ForwardClient(context);
+        request.Headers.Referrer = new($"{context.Request.Scheme}://{context.Request.Host}/"); // the page that plays
+        request.Headers.UserAgent.TryParseAdd(context.Request.Headers.UserAgent.ToString()); // names the login in the account's list
+    }
 
     private static string ServiceOf(string path) =>
-        IsStreams(path) ? "live-api"
-        : path.StartsWith("/stream/", StringComparison.Ordinal) ? "streaming-api"
-        : path is NodesPath or StoredPath ? "storage-metadata"
-        : "upload-api";
-
-    private static bool IsStreams(string path) =>
-        path.StartsWith("/streams", StringComparison.Ordinal) || path.StartsWith("/api/v1/channels", StringComparison.Ordinal);
-
-    private static JsonSerializerOptions OptionsFor(string path) =>
-        IsStreams(path)
-        || (path.StartsWith("/stream/", StringComparison.Ordinal) && path.Split('?')[0].EndsWith("/status", StringComparison.Ordinal))
-            ? _camelCase
-            : _snakeCase;
+        path.Split('/') switch
+        {
+            ["", "streams", ..] or ["", "api", "v1", "channels", ..] => "live-api",
+            ["", "stream", ..] => "streaming-api",
+            _ => path is NodesPath or StoredPath ? "storage-metadata" : "upload-api",
+        };
 }
 
 internal static class PlatformApiServices

@@ -26,5 +26,5 @@ public abstract class PlatformComponent : ComponentBase
     protected string Origin => $"{Context.Request.Scheme}://{Context.Request.Host}";
 
     /// <summary>Answers with the page for what does not exist.</summary>
-    internal static ApiException NotFound() => new(System.Net.HttpStatusCode.NotFound, "");
+    internal static VideoPlatformException NotFound() => new(System.Net.HttpStatusCode.NotFound, "");
 }

@@ -43,7 +43,7 @@ internal sealed class SessionAuthentication(
             );
             return AuthenticateResult.Success(new(new ClaimsPrincipal(identity), SchemeName));
         }
-        catch (ApiException refusal) when (refusal.Status == HttpStatusCode.Unauthorized)
+        catch (VideoPlatformException refusal) when (refusal.Status == HttpStatusCode.Unauthorized)
         {
             SessionCookie.Delete(Context);
             return AuthenticateResult.Fail("The session has ended.");

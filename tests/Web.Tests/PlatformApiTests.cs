@@ -15,7 +15,7 @@ public sealed class PlatformApiTests
 
         var failure = await Assert.ThrowsAsync<HttpRequestException>(() => api.GetAsync<object>("/api/v1/videos"));
 
-        Assert.Equal(StatusCodes.Status503ServiceUnavailable, ApiException.StatusOf(failure));
+        Assert.Equal(StatusCodes.Status503ServiceUnavailable, PlatformApi.StatusOf(failure));
     }
 
     private sealed class Reset : HttpMessageHandler

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 
 namespace Lifecycle.Store.Webhooks;
@@ -35,14 +36,17 @@ public static class WebhookOutbox
         WriteAsync(
             transaction,
             name,
-            $"select v.file_name, v.source_bytes, v.failure_reason, {WebhooksOf("v.owner_id")} from videos v where v.id = $1",
+            $"""
+            select v.file_name, v.source_bytes, v.failure_reason, v.title, v.metadata::text, {WebhooksOf("v.owner_id")}
+            from videos v where v.id = $1
+            """,
             [videoId, WebhookEvents.KeyOf(name)],
             row => new VideoEventData(
                 videoId,
                 row.GetNullable<string>(0),
                 row.GetNullable<long?>(1),
                 VideoLifecycle.StatusOf(state),
-                row.GetNullable<string>(2)
+row.GetNullable<string>(2), Descriptions.OwnerFields.TitleOf(row.GetNullable<string>(3), row.GetNullable<string>(0)), JsonNode.Parse(row.GetString(4))!.AsObject()
             ),
             WebhookJson.Default.VideoEventData,
             traceParent,

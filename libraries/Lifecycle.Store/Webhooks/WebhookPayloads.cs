@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
@@ -23,7 +24,7 @@ public sealed record JobErrorData(string Category, string Reason);
 /// <param name="Size">The source's size in bytes.</param>
 /// <param name="Status">pending, processing, ready, failed or deleted.</param>
 /// <param name="Reason">Only for a failed video.</param>
-public sealed record VideoEventData(Guid Id, string? Filename, long? Size, string Status, string? Reason);
+public sealed record VideoEventData(Guid Id, string? Filename, long? Size, string Status, string? Reason, string Title, JsonObject Metadata);
 
 /// <param name="TotalSize">The announced size in bytes.</param>
 /// <param name="UploadedBytes">The bytes that had arrived.</param>

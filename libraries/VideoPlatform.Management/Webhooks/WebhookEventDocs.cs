@@ -21,7 +21,7 @@ public static class WebhookEventDocs
         """;
 
     private const string Video = $$"""
-        "id":"{{Example.Video}}","filename":"video.mp4","size":1234567
+        "id":"{{Example.Video}}","filename":"video.mp4","size":1234567,"metadata":{"course":12},"title":"Holiday"
         """;
 
     private const string Stream = $$"""

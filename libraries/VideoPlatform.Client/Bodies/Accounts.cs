@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 /// <param name="DailyQuota">The account's own limit; null if the platform's applies.</param>
 /// <param name="Quota">Videos a day; 0 for no limit. Only of a single account.</param>
@@ -17,8 +17,10 @@ public sealed record Account(
     bool HasSso = false
 )
 {
+    [JsonIgnore]
     public bool IsViewer => Role == "viewer";
 
+    [JsonIgnore]
     public bool IsAdmin => string.Equals(Role, "admin", StringComparison.OrdinalIgnoreCase);
 }
 

@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 public sealed record Job(
     Guid Id,
@@ -19,6 +19,7 @@ public sealed record Job(
     /// <summary>Null in lists.</summary>
     public IReadOnlyList<JobTask>? Tasks { get; init; }
 
+    [JsonIgnore]
     public bool IsOpen => Status is "pending" or "queued" or "processing" or "paused";
 }
 
@@ -48,3 +49,6 @@ public sealed record DeadLetterInfo(
 );
 
 public sealed record DeadLetterPage(IReadOnlyList<DeadLetterInfo> Entries, string? Next);
+
+/// <param name="Bitrate">Bits per second.</param>
+public sealed record TranscodeOrder(string Resolution, string OutputFormat = "mp4", string? Codec = null, long? Bitrate = null, string? Preset = null, int? Priority = null, IReadOnlyList<Guid>? DependsOn = null);

@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 public sealed record CaptionAddress(string Language, string Label, string Url);
 

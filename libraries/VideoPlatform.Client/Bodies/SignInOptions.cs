@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 /// <param name="Sso">The identity provider's name, or null without single sign-on.</param>
 public sealed record SignInOptions(string Registration, IReadOnlyList<string> EmailDomains, bool PasswordLogin, bool Mail, string? Sso)
@@ -7,10 +7,9 @@ public sealed record SignInOptions(string Registration, IReadOnlyList<string> Em
 
     public static SignInOptions Default { get; } = new("open", [], true, false, null);
 
+    [JsonIgnore]
     public bool CanRegister => Registration == "open" && PasswordLogin;
 
+    [JsonIgnore]
     public bool IsOpenToAll => CanRegister && EmailDomains.Count == 0;
-
-    /// <summary>An API of an earlier release, during an upgrade, lacks the route and has the defaults.</summary>
-    internal static async Task<SignInOptions> ReadAsync(PlatformApi api) => await api.FindAsync<SignInOptions>(Path) ?? Default;
 }

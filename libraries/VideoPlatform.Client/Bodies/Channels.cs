@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 /// <param name="Refusal">Why the last push started no broadcast.</param>
 /// <param name="Broadcast">The running broadcast, or else the last one.</param>
@@ -26,6 +26,7 @@ public sealed record ChannelList(IReadOnlyList<ChannelInfo> Channels);
 /// <param name="Manifest">What to play, if anything.</param>
 public sealed record LiveStatus(string Title, string State, DateTimeOffset? StartTime, int Viewers, string? StreamId, string? Manifest)
 {
+    [JsonIgnore]
     public bool IsOnAir => State is "live" or "interrupted";
 }
 
@@ -33,3 +34,6 @@ public sealed record LiveStatus(string Title, string State, DateTimeOffset? Star
 public sealed record BroadcastInfo(string Id, string Title, DateTimeOffset LiveAt, int Viewers);
 
 public sealed record BroadcastList(IReadOnlyList<BroadcastInfo> Broadcasts);
+
+/// <summary>Fields that are null stay as they are.</summary>
+public sealed record ChannelEdit(string? Title = null, string? Visibility = null, string? Latency = null, int? ReconnectSeconds = null, int? Slots = null, bool? Passthrough = null, bool? Rehearsal = null, Guid? PlaylistId = null, DateTimeOffset? NextStartAt = null);

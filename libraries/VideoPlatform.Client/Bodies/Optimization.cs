@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 /// <param name="Status">none, queued, processing, paused, failed, optimized or unchanged.</param>
 public sealed record OptimizationInfo(

@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 public sealed record ImportInfo(
     Guid Id,
@@ -12,8 +12,10 @@ public sealed record ImportInfo(
     DateTimeOffset CreatedAt
 )
 {
+    [JsonIgnore]
     public string Name => Filename ?? Host;
 
+    [JsonIgnore]
     public bool IsOpen => Status is "queued" or "fetching";
 }
 

@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 public sealed record Metrics(
     int QueueDepth,
@@ -22,14 +22,9 @@ public sealed record SystemHealth(string Status, IReadOnlyList<SystemAlert> Aler
 
 public sealed record SystemAlert(string Severity, string Code, string Message);
 
-public sealed record StorageNodeInfo(string NodeId, string Status, double DiskUsagePercent, long ChunkCount, DateTimeOffset? LastHeartbeat);
-
-public sealed record StorageNodes(IReadOnlyList<StorageNodeInfo> Nodes);
-
-/// <param name="TotalLogicalBytes">The videos' size.</param>
-/// <param name="TotalPhysicalBytes">The size of all copies and fragments.</param>
-public sealed record StorageUsage(long TotalLogicalBytes, long TotalPhysicalBytes);
-
 public sealed record PlatformHealth(string Status, IReadOnlyList<ServiceHealth> Services);
 
 public sealed record ServiceHealth(string Name, string State);
+
+/// <param name="Kind">video, job or stream; or resync, after which lists must be read again.</param>
+public sealed record AccountChange(string Kind, string? Id, string? Status);

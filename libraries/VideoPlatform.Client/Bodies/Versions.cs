@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 /// <param name="Status">processing, failed, current or replaced.</param>
 /// <param name="Start">In seconds of the untrimmed file, like <paramref name="End"/>.</param>
@@ -13,6 +13,7 @@ public sealed record VersionInfo(
     Job? Job
 )
 {
+    [JsonIgnore]
     public bool IsTrimmed => Start > 0 || End is not null;
 }
 

@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 /// <summary>A playlist as its owner sees it; for others only what they can watch.</summary>
 public sealed record PlaylistInfo
@@ -33,3 +33,8 @@ public sealed record AuthorListing(string DisplayName, IReadOnlyList<PlaylistInf
 public sealed record ChapterInfo(double Start, string Title);
 
 public sealed record ChapterList(IReadOnlyList<ChapterInfo> Chapters, string Origin);
+
+/// <summary>Fields that are null stay as they are.</summary>
+public sealed record PlaylistEdit(string? Title = null, string? Description = null, string? Visibility = null, IReadOnlyList<Guid>? VideoIds = null);
+
+public sealed record ProfileInfo(string? DisplayName);

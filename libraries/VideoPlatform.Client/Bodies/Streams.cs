@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 /// <summary>A live stream of the Stream orchestration API.</summary>
 public sealed record LiveStreamInfo(
@@ -28,19 +28,25 @@ public sealed record LiveStreamInfo(
 
     public IReadOnlyDictionary<string, string>? Metadata { get; init; }
 
+    [JsonIgnore]
     public bool IsPrivate => Metadata?.GetValueOrDefault("visibility") == "private";
 
     /// <summary>The entitlement that viewers may need: empty, or <c>?entitlement=...</c>.</summary>
+    [JsonIgnore]
     public string Entitlement => PlaybackUrl?.IndexOf('?') is >= 0 and var at ? PlaybackUrl[at..] : "";
 
     /// <summary>On this origin.</summary>
+    [JsonIgnore]
     public string Manifest => $"/stream/{Uri.EscapeDataString(StreamId)}/manifest{Entitlement}";
 
+    [JsonIgnore]
     public bool IsLive => Status == "LIVE";
 
+    [JsonIgnore]
     public bool IsOver => Status is "COMPLETE" or "FAILED";
 
     /// <summary>Seconds on air.</summary>
+    [JsonIgnore]
     public double? Length => LiveAt is { } from && EndedAt is { } to ? (to - from).TotalSeconds : null;
 }
 
@@ -57,10 +63,11 @@ public sealed record LiveIngest(
     public PushUrls? PushUrls { get; init; }
 
     /// <summary>Encoders want the server and the key apart.</summary>
+    [JsonIgnore]
     public (string Server, string Key)? Push => PushUrl?.LastIndexOf('/') is > 0 and var at ? (PushUrl[..at], PushUrl[(at + 1)..]) : null;
 }
 
-public sealed record LiveEndpoint(string Url);
+public sealed record LiveEndpoint(string Url, string Protocol = "rtmp", string? BackupUrl = null);
 
 /// <param name="ClockDriftSeconds">How far the encoder's clock has moved ahead since it connected.</param>
 public sealed record LiveHealth(LivePicture? Picture, LiveSound? Sound, double? ClockDriftSeconds, IReadOnlyList<LiveProblem>? Problems);

@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 public sealed record RestreamInfo(Guid Id, string Name, string Url, bool Enabled, string Status, string? Error);
 

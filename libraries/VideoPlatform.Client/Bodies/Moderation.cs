@@ -1,4 +1,4 @@
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 public sealed record OwnerInfo(Guid Id, string Email);
 
@@ -22,6 +22,7 @@ public sealed record TransferInfo(int Transferred, bool Complete);
 public sealed record BytesInfo(long Source, long Renditions, long Outputs, long Live, long Total, long Deleted, long Exempt = 0)
 {
     /// <summary>What counts towards the quota.</summary>
+    [JsonIgnore]
     public long Counted => Total - Live - Deleted - Exempt;
 }
 

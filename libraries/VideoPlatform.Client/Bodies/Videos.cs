@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace VideoPlatform.Web.Api;
+namespace VideoPlatform.Client;
 
 /// <summary>A video as its owner sees it; for others only what is public.</summary>
 public sealed record Video
@@ -49,18 +49,24 @@ public sealed record Video
     public IReadOnlyList<ChapterInfo> Chapters { get; init; } = [];
     public double DescriptionShift { get; init; }
 
+    [JsonIgnore]
     public bool NeedsToken => Visibility is "private" or "internal";
 
     /// <summary>The playback token that the addresses of a private video contain, in its owner's lists.</summary>
+    [JsonIgnore]
     public string? Token => Playback?.Hls.Split("token=") is [_, var token] ? token : null;
 
     /// <summary>The playlist, if the video can be played: also while it is being processed.</summary>
+    [JsonIgnore]
     public string? Source => Seekable ?? Playable ?? (IsReady ? Playback?.Hls ?? $"/stream/{Id}/manifest" : null);
 
+    [JsonIgnore]
     public string Name => Title is { Length: > 0 } ? Title : Filename ?? "Untitled";
 
+    [JsonIgnore]
     public bool IsReady => Status == "ready";
 
+    [JsonIgnore]
     public bool IsChanging => Status is "pending" or "processing";
 }
 
@@ -85,4 +91,21 @@ public sealed record ConformanceCheckInfo(string Name, bool Passed, string? Deta
 
 public sealed record IssuedPlaybackToken(string Token, DateTimeOffset ExpiresAt, Playback? Playback, string? Poster, string? Storyboard);
 
-public sealed record IssuedUploadToken(string Id, string Token, DateTimeOffset ExpiresAt, string TusUrl);
+public sealed record IssuedUploadToken(string Id, string Token, DateTimeOffset ExpiresAt, string TusUrl, string? UploadUrl = null);
+
+/// <summary>Fields that are null stay as they are.</summary>
+/// <param name="Metadata">Is merged into the video's. A null inside it removes that key.</param>
+public sealed record VideoEdit(string? Title = null, string? Description = null, IReadOnlyList<string>? Tags = null, string? Language = null, JsonObject? Metadata = null, string? Visibility = null, bool? AllowDownload = null);
+
+/// <param name="Q">Words to search for.</param>
+/// <param name="Scope">own or own_and_public. Without it, an admin gets all videos.</param>
+public sealed record VideoCriteria(string? Q = null, string? Status = null, string? Visibility = null, string? Tag = null, string? Sort = null, string? Scope = null, string? Owner = null, DateTimeOffset? CreatedAfter = null, DateTimeOffset? CreatedBefore = null);
+
+/// <param name="Status">The HTTP status for this video.</param>
+public sealed record BatchOutcome(string? Id, int Status, string? Detail);
+
+/// <param name="ExpiresIn">Seconds, at most 7 days.</param>
+/// <param name="MaxHeight">The largest rendition: 720 for 720p.</param>
+/// <param name="Addresses">Viewers' addresses and networks.</param>
+/// <param name="Referrers">Hosts of the pages that may play it.</param>
+public sealed record PlaybackLimits(int ExpiresIn = 3600, int? MaxHeight = null, IReadOnlyList<string>? Addresses = null, IReadOnlyList<string>? Referrers = null, bool? Download = null);
