@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
 
@@ -10,7 +11,9 @@ internal static class WebhookActions
         own.MapPost("/webhooks", async (HttpContext context, PlatformApi api, IFormCollection form, CancellationToken ct) =>
         {
             var events = form["events"].OfType<string>().Distinct().ToDictionary(name => name, _ => true);
-            return context.Give((await api.Client.CreateWebhookAsync(new($"{form["url"]}".Trim(), events), ct)).Secret!);
+            return events.Count == 0
+                ? throw new VideoPlatformException(HttpStatusCode.BadRequest, context.Say("Choose at least one event."))
+                : context.Give((await api.Client.CreateWebhookAsync(new($"{form["url"]}".Trim(), events), ct)).Secret!);
         });
         own.MapPost("/webhooks/{id:guid}", async (HttpContext context, PlatformApi api, Guid id, [FromForm] bool active) =>
         {
@@ -23,9 +26,11 @@ internal static class WebhookActions
             return context.Done("Deleted.", "/webhooks");
         });
         own.MapPost("/webhooks/{id:guid}/test", async (HttpContext context, PlatformApi api, Guid id) =>
-            Show(context, id, await api.Client.TestWebhookAsync(id, context.RequestAborted)));
+            Show(context, id, await api.Client.TestWebhookAsync(id, context.RequestAborted))
+        );
         own.MapPost("/webhooks/{id:guid}/replay/{delivery:guid}", async (HttpContext context, PlatformApi api, Guid id, Guid delivery) =>
-            Show(context, id, await api.Client.ReplayDeliveryAsync(id, delivery, context.RequestAborted)));
+            Show(context, id, await api.Client.ReplayDeliveryAsync(id, delivery, context.RequestAborted))
+        );
     }
 
     private static IResult Show(HttpContext context, Guid id, DeliveryInfo delivery) =>

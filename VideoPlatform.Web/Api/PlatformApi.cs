@@ -21,7 +21,16 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         ShareHeader = "X-Share-Link";
 
     /// <summary>Without retries, because a visitor is waiting.</summary>
-    public VideoPlatformClient Client { get; } = new(http, new() { Endpoint = new("http://upload-api"), RetryFor = TimeSpan.Zero, Prepare = request => Address(request, accessor.HttpContext) });
+    public VideoPlatformClient Client { get; } =
+        new(
+            http,
+            new()
+            {
+                Endpoint = new("http://upload-api"),
+                RetryFor = TimeSpan.Zero,
+                Prepare = request => Address(request, accessor.HttpContext),
+            }
+        );
 
     private CancellationToken Aborted => accessor.HttpContext?.RequestAborted ?? CancellationToken.None;
 
@@ -39,7 +48,8 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
     public async Task<SignInOptions> SignInOptionsAsync() => await FindAsync<SignInOptions>(SignInOptions.Path) ?? SignInOptions.Default;
 
     /// <param name="accept">A status besides 2xx whose body is the resource too.</param>
-    public Task<T> GetAsync<T>(string path, HttpStatusCode? accept = null) => Client.SendAsync<T>(new(HttpMethod.Get, path) { Accepts = accept }, Aborted);
+    public Task<T> GetAsync<T>(string path, HttpStatusCode? accept = null) =>
+        Client.SendAsync<T>(new(HttpMethod.Get, path) { Accepts = accept }, Aborted);
 
     /// <returns><see langword="null"/> if the resource does not exist, or not for this visitor.</returns>
     public async Task<T?> FindAsync<T>(string path)
@@ -90,9 +100,24 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
     public Task<T> SendAsync<T>(HttpMethod method, string path, object body) => Client.SendAsync<T>(new(method, path, body), Aborted);
 
     /// <returns>A successful response. The caller disposes of it.</returns>
-    public Task<HttpResponseMessage> SendAsync(HttpMethod method, string path, object? body, bool asStream = false, HttpStatusCode? accept = null, string? ifMatch = null)
+    public Task<HttpResponseMessage> SendAsync(
+        HttpMethod method,
+        string path,
+        object? body,
+        bool asStream = false,
+        HttpStatusCode? accept = null,
+        string? ifMatch = null
+    )
     {
-        return Client.SendAsync(new(method, path, body) { IsStreamed = asStream, Accepts = accept, Prepare = AddConditions }, Aborted);
+        return Client.SendAsync(
+            new(method, path, body)
+            {
+                IsStreamed = asStream,
+                Accepts = accept,
+                Prepare = AddConditions,
+            },
+            Aborted
+        );
 
         void AddConditions(HttpRequestMessage request)
         {

@@ -31,7 +31,10 @@ public sealed class PlaybackTokenSigner(string keyId, string privateKey, TimePro
         var token = $"{signed}.{Base64Url.EncodeToString(key.SignData(Encoding.ASCII.GetBytes(signed), HashAlgorithmName.SHA256))}";
         return limits.ExpiresIn is > 0 and <= MaxSeconds && token.Length <= MaxLength
             ? token
-            : throw new ArgumentException($"A token lasts 1 to {MaxSeconds} seconds and has at most {MaxLength} characters.", nameof(limits));
+            : throw new ArgumentException(
+                $"A token lasts 1 to {MaxSeconds} seconds and has at most {MaxLength} characters.",
+                nameof(limits)
+            );
     }
 
     private static string Encode(object part) => Base64Url.EncodeToString(JsonSerializer.SerializeToUtf8Bytes(part, WireJson.SnakeCase));

@@ -11,14 +11,39 @@ public sealed partial class VideoPlatformClient
     /// Uploads a file in parts. A later call for the same unchanged file and details, also by another process, sends only the missing parts
     /// and returns the same video, until the upload expires after a day.
     /// </summary>
-    /// <param name="idempotencyKey">Replaces the key that is derived from the file, for example to upload it a second time.</param>
+    /// <param name="idempotencyKey">Identifies the file instead of its path, for example to upload it a second time.</param>
     /// <exception cref="InvalidDataException">The file is empty, or changed meanwhile.</exception>
-    public async Task<Video> UploadAsync(string path, NewVideo? details = null, IProgress<TransferProgress>? progress = null, string? idempotencyKey = null, CancellationToken ct = default)
+    public async Task<Video> UploadAsync(
+        string path,
+        NewVideo? details = null,
+        IProgress<TransferProgress>? progress = null,
+        string? idempotencyKey = null,
+        CancellationToken ct = default
+    )
     {
         using var file = File.OpenHandle(path, share: FileShare.ReadWrite);
         var (size, written) = (RandomAccess.GetLength(file), File.GetLastWriteTimeUtc(file));
-        var body = new { filename = details?.Filename ?? Path.GetFileName(path), totalSize = size > 0 ? size : throw new InvalidDataException("The file is empty."), details?.Title, details?.Description, details?.Tags, details?.Visibility };
-        idempotencyKey ??= Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(new { body, written, path = Path.GetFullPath(path) })));
+        var body = new
+        {
+            filename = details?.Filename ?? Path.GetFileName(path),
+            totalSize = size > 0 ? size : throw new InvalidDataException("The file is empty."),
+            details?.Title,
+            details?.Description,
+            details?.Tags,
+            details?.Visibility,
+        };
+        idempotencyKey = Convert.ToHexString(
+            SHA256.HashData(
+                JsonSerializer.SerializeToUtf8Bytes(
+                    new
+                    {
+                        body,
+                        written,
+                        name = idempotencyKey ?? Path.GetFullPath(path),
+                    }
+                )
+            )
+        );
         var upload = await SendAsync<UploadInfo>(new(Post, "/api/v1/uploads/initiate", body) { IdempotencyKey = idempotencyKey }, ct);
         try
         {
@@ -38,20 +63,32 @@ public sealed partial class VideoPlatformClient
             throw;
         }
 
-        return await SendAsync<Video>(new(Post, $"/api/v1/uploads/{upload.Id}/complete") { IsRepeatable = true, Timeout = _transferTimeout }, ct);
+        return await SendAsync<Video>(
+            new(Post, $"/api/v1/uploads/{upload.Id}/complete") { IsRepeatable = true, Timeout = _transferTimeout },
+            ct
+        );
     }
 
-    /// <summary>Writes the uploaded file. Like all downloads, it continues after a lost connection.</summary>
-    public Task DownloadSourceAsync(Guid videoId, Stream to, IProgress<TransferProgress>? progress = null, CancellationToken ct = default) => DownloadAsync($"/api/v1/videos/{videoId}/source", to, progress, ct);
+    /// <summary>Writes the uploaded file. It continues after a lost connection.</summary>
+    public Task DownloadSourceAsync(
+        Guid videoId,
+        Stream to,
+        IProgress<TransferProgress>? progress = null,
+        CancellationToken ct = default
+    ) => DownloadAsync($"/api/v1/videos/{videoId}/source", to, progress, ct);
 
-    public Task DownloadMp4Async(Guid videoId, Stream to, int? maxHeight = null, CancellationToken ct = default) => DownloadAsync(WithQuery($"/api/v1/videos/{videoId}/download", new { maxHeight }), to, null, ct);
+    public Task DownloadMp4Async(Guid videoId, Stream to, int? maxHeight = null, CancellationToken ct = default) =>
+        DownloadAsync(WithQuery($"/api/v1/videos/{videoId}/download", new { maxHeight }), to, null, ct);
 
-    public Task DownloadJobOutputAsync(Guid jobId, Stream to, CancellationToken ct = default) => DownloadAsync($"/api/v1/jobs/{jobId}/output", to, null, ct);
+    public Task DownloadJobOutputAsync(Guid jobId, Stream to, CancellationToken ct = default) =>
+        DownloadAsync($"/api/v1/jobs/{jobId}/output", to, null, ct);
 
-    public Task DownloadPosterAsync(Guid videoId, Stream to, CancellationToken ct = default) => DownloadAsync($"/api/v1/videos/{videoId}/poster", to, null, ct);
+    public Task DownloadPosterAsync(Guid videoId, Stream to, CancellationToken ct = default) =>
+        DownloadWholeAsync($"/api/v1/videos/{videoId}/poster", to, ct);
 
     /// <summary>Writes WebVTT.</summary>
-    public Task DownloadCaptionsAsync(Guid videoId, string language, Stream to, CancellationToken ct = default) => DownloadAsync($"/api/v1/videos/{videoId}/captions/{Segment(language)}", to, null, ct);
+    public Task DownloadCaptionsAsync(Guid videoId, string language, Stream to, CancellationToken ct = default) =>
+        DownloadWholeAsync($"/api/v1/videos/{videoId}/captions/{Segment(language)}", to, ct);
 
     private Task SendPartsAsync(SafeFileHandle file, UploadInfo upload, IProgress<TransferProgress>? progress, CancellationToken ct)
     {
@@ -65,7 +102,7 @@ public sealed partial class VideoPlatformClient
             {
                 var offset = (number - 1L) * upload.PartSize;
                 var size = Math.Min(upload.PartSize, upload.TotalSize - offset);
-                using FileRangeContent part = new(file, offset, size);
+                using FileRangeContent part = new(file, offset, size, settings.Timeout);
                 await RunAsync(new(Put, $"/api/v1/uploads/{upload.Id}/parts/{number}", part), stop);
                 lock (gate)
                 {
@@ -75,6 +112,13 @@ public sealed partial class VideoPlatformClient
         );
     }
 
+    /// <summary>For small files, whose routes have no ranges.</summary>
+    private async Task DownloadWholeAsync(string path, Stream to, CancellationToken ct)
+    {
+        using var response = await SendAsync(new(Get, path), ct);
+        await response.Content.CopyToAsync(to, ct);
+    }
+
     private async Task DownloadAsync(string path, Stream to, IProgress<TransferProgress>? progress, CancellationToken ct)
     {
         var (buffer, received, backoff) = (new byte[80_000], 0L, new Backoff(settings.RetryFor, _time));
@@ -82,7 +126,10 @@ public sealed partial class VideoPlatformClient
         while (true)
         {
             var before = received;
-            using var response = await SendAsync(new(Get, path) { IsStreamed = true, Prepare = message => message.Headers.Range = before > 0 ? new(before, null) : null }, ct);
+            using var response = await SendAsync(
+                new(Get, path) { IsStreamed = true, Prepare = message => message.Headers.Range = before > 0 ? new(before, null) : null },
+                ct
+            );
             if (before > 0 && (response.StatusCode != HttpStatusCode.PartialContent || tag?.Equals(response.Headers.ETag) != true))
             {
                 throw new IOException("The download was interrupted and cannot be continued. Start it again.");

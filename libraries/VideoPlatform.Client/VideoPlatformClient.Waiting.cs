@@ -33,7 +33,10 @@ public sealed partial class VideoPlatformClient
         using var response = await SendAsync(new(Get, "/api/v1/events") { IsStreamed = true }, ct);
         await foreach (var item in SseParser.Create(await response.Content.ReadAsStreamAsync(ct)).EnumerateAsync(ct))
         {
-            yield return JsonSerializer.Deserialize<AccountChange>(item.Data, WireJson.SnakeCase)! with { Kind = item.EventType };
+            yield return JsonSerializer.Deserialize<AccountChange>(item.Data, WireJson.SnakeCase)! with
+            {
+                Kind = item.EventType,
+            };
         }
     }
 

@@ -17,16 +17,25 @@ public sealed partial class VideoPlatformClient(HttpClient http, VideoPlatformSe
 
     private readonly TimeProvider _time = time ?? TimeProvider.System;
 
-    public VideoPlatformClient(Uri endpoint, string? apiKey) : this(new() { Endpoint = endpoint, ApiKey = apiKey }) { }
+    public VideoPlatformClient(Uri endpoint, string? apiKey)
+        : this(new() { Endpoint = endpoint, ApiKey = apiKey }) { }
 
-    public VideoPlatformClient(VideoPlatformSettings settings) : this(_shared, settings) { }
+    public VideoPlatformClient(VideoPlatformSettings settings)
+        : this(_shared, settings) { }
 
     public Uri Endpoint { get; } = settings.Endpoint ?? throw new ArgumentException("The settings have no Endpoint.", nameof(settings));
 
     public async Task<T> SendAsync<T>(PlatformRequest request, CancellationToken ct = default)
     {
         using var response = await SendAsync(request, ct);
-        return (await response.Content.ReadFromJsonAsync<T>(WireJson.For(request.Path), ct))!;
+        try
+        {
+            return (await response.Content.ReadFromJsonAsync<T>(WireJson.For(request.Path), ct))!;
+        }
+        catch (JsonException exception)
+        {
+            throw new VideoPlatformException(HttpStatusCode.BadGateway, "The response is not the API's. Check the address.", exception);
+        }
     }
 
     /// <returns>A successful response. The caller disposes of it.</returns>
@@ -43,7 +52,11 @@ public sealed partial class VideoPlatformClient(HttpClient http, VideoPlatformSe
             {
                 await Task.Delay(delay, _time, ct);
             }
-            catch (Exception failure) when (IsOutage(failure) && (request.IsRepeatable || request.IdempotencyKey is not null) && backoff.After(failure) is { } delay)
+            catch (Exception failure)
+                when (IsOutage(failure)
+                    && (request.IsRepeatable || request.IdempotencyKey is not null)
+                    && backoff.After(failure) is { } delay
+                )
             {
                 request = request.Method == Delete ? request with { Accepts = HttpStatusCode.NotFound } : request; // it may have succeeded
                 await Task.Delay(delay, _time, ct);
@@ -51,17 +64,25 @@ public sealed partial class VideoPlatformClient(HttpClient http, VideoPlatformSe
         }
     }
 
-    internal static SocketsHttpHandler NewHandler() => new() { AllowAutoRedirect = false, UseCookies = false, PooledConnectionLifetime = TimeSpan.FromMinutes(2) };
+    internal static SocketsHttpHandler NewHandler() =>
+        new()
+        {
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            PooledConnectionLifetime = TimeSpan.FromMinutes(2),
+        };
 
     private static bool HadNoEffect(Exception failure) =>
-        failure is VideoPlatformException { Status: HttpStatusCode.TooManyRequests or HttpStatusCode.Locked, Code: not "quota-exceeded" }
-            or VideoPlatformException { Code: "idempotency-in-flight" }
-            or HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError };
+        failure
+            is VideoPlatformException { Status: HttpStatusCode.TooManyRequests or HttpStatusCode.Locked, Code: not "quota-exceeded" }
+                or VideoPlatformException { Code: "idempotency-in-flight" }
+                or HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError };
 
     private static bool IsOutage(Exception failure) =>
-        failure is HttpRequestException { HttpRequestError: not HttpRequestError.SecureConnectionError }
-            or VideoPlatformException { Status: >= HttpStatusCode.BadGateway and <= HttpStatusCode.GatewayTimeout }
-            or VideoPlatformException { Code: "storage-failure" };
+        failure
+            is HttpRequestException { HttpRequestError: not HttpRequestError.SecureConnectionError }
+                or VideoPlatformException { Status: >= HttpStatusCode.BadGateway and <= HttpStatusCode.GatewayTimeout }
+                or VideoPlatformException { Code: "storage-failure" };
 
     /// <summary>Keeps a caller's text inside its path segment. A URI would resolve dots, even escaped ones.</summary>
     private static string Segment(string text) =>
@@ -69,7 +90,9 @@ public sealed partial class VideoPlatformClient(HttpClient http, VideoPlatformSe
 
     /// <summary>Appends the properties that are not null, in snake_case.</summary>
     private static string WithQuery(string path, object? query) =>
-        JsonSerializer.SerializeToElement(query ?? new(), WireJson.SnakeCase).EnumerateObject()
+        JsonSerializer
+            .SerializeToElement(query ?? new(), WireJson.SnakeCase)
+            .EnumerateObject()
             .Aggregate(path, (all, each) => $"{all}{(all.Contains('?') ? '&' : '?')}{each.Name}={Uri.EscapeDataString($"{each.Value}")}");
 
     private async Task RunAsync(PlatformRequest request, CancellationToken ct) => (await SendAsync(request, ct)).Dispose();
@@ -93,7 +116,7 @@ public sealed partial class VideoPlatformClient(HttpClient http, VideoPlatformSe
     private async Task<IReadOnlyList<T>> ListAsync<T>(PlatformRequest request, string field, CancellationToken ct) =>
         (await SendAsync<JsonElement>(request, ct)).GetProperty(field).Deserialize<T[]>(WireJson.For(request.Path))!;
 
-    private async Task<HttpResponseMessage> AttemptAsync(PlatformRequest request, CancellationToken ct)
+    internal async Task<HttpResponseMessage> AttemptAsync(PlatformRequest request, CancellationToken ct)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(ct);
         timeout.CancelAfter(request.Timeout ?? (request.Body is HttpContent ? _transferTimeout : settings.Timeout));
@@ -126,7 +149,9 @@ public sealed partial class VideoPlatformClient(HttpClient http, VideoPlatformSe
     {
         HttpRequestMessage message = new(request.Method, $"{Endpoint.GetLeftPart(UriPartial.Authority)}/{request.Path.TrimStart('/')}")
         {
-            Content = request.Body is not { } body ? null : body as HttpContent ?? JsonContent.Create(body, body.GetType(), options: WireJson.For(request.Path)),
+            Content = request.Body is not { } body
+                ? null
+                : body as HttpContent ?? JsonContent.Create(body, body.GetType(), options: WireJson.For(request.Path)),
         };
         if (settings.Token is { } token)
         {

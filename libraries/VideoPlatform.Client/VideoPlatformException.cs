@@ -3,7 +3,7 @@ using System.Net;
 namespace VideoPlatform.Client;
 
 /// <summary>A refusal by the platform, in any of its error formats. The message says what to correct.</summary>
-public sealed class VideoPlatformException(HttpStatusCode status, string message) : Exception(message)
+public sealed class VideoPlatformException(HttpStatusCode status, string message, Exception? cause = null) : Exception(message, cause)
 {
     /// <summary>The <see cref="Code"/> if a video, a job or an import that was waited for has failed. Its status is 422.</summary>
     public const string ProcessingFailed = "processing-failed";
@@ -17,7 +17,8 @@ public sealed class VideoPlatformException(HttpStatusCode status, string message
 
     public TimeSpan? RetryAfter { get; init; }
 
-    internal static VideoPlatformException Failed(string reason) => new(HttpStatusCode.UnprocessableContent, reason) { Code = ProcessingFailed };
+    internal static VideoPlatformException Failed(string reason) =>
+        new(HttpStatusCode.UnprocessableContent, reason) { Code = ProcessingFailed };
 
     internal static async Task<VideoPlatformException> ReadAsync(HttpResponseMessage response, DateTimeOffset now, CancellationToken ct)
     {
@@ -33,6 +34,7 @@ public sealed class VideoPlatformException(HttpStatusCode status, string message
         }
 
         var message = body?.Issues is [_, ..] issues ? string.Join(' ', issues) : body?.Detail ?? body?.Message ?? body?.Title;
+        message ??= response.Headers.Location is { } other ? $"The platform redirects to {other}. Use that address." : null;
         return new(response.StatusCode, message ?? $"The platform answered {(int)response.StatusCode}.")
         {
             Code = body?.Type?.Split(TypePrefix) is ["", var code] ? code : null,

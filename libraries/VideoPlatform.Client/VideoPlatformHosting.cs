@@ -12,28 +12,42 @@ namespace Microsoft.Extensions.Hosting;
 /// </summary>
 public static class VideoPlatformHosting
 {
-    public static void AddVideoPlatformClient(this IHostApplicationBuilder builder, string connectionName, Action<VideoPlatformSettings>? configureSettings = null) =>
-        builder.Services.AddSingleton(Prepare(builder, connectionName, configureSettings));
+    public static void AddVideoPlatformClient(
+        this IHostApplicationBuilder builder,
+        string connectionName,
+        Action<VideoPlatformSettings>? configureSettings = null
+    ) => builder.Services.AddSingleton(Prepare(builder, connectionName, configureSettings));
 
     /// <param name="name">The connection's name, which is also the service's key.</param>
-    public static void AddKeyedVideoPlatformClient(this IHostApplicationBuilder builder, string name, Action<VideoPlatformSettings>? configureSettings = null)
+    public static void AddKeyedVideoPlatformClient(
+        this IHostApplicationBuilder builder,
+        string name,
+        Action<VideoPlatformSettings>? configureSettings = null
+    )
     {
         var create = Prepare(builder, name, configureSettings);
         builder.Services.AddKeyedSingleton(name, (services, _) => create(services));
     }
 
-    private static Func<IServiceProvider, VideoPlatformClient> Prepare(IHostApplicationBuilder builder, string name, Action<VideoPlatformSettings>? configure)
+    private static Func<IServiceProvider, VideoPlatformClient> Prepare(
+        IHostApplicationBuilder builder,
+        string name,
+        Action<VideoPlatformSettings>? configure
+    )
     {
         var (settings, id) = (Read(builder.Configuration, name), $"VideoPlatform_{name}");
         configure?.Invoke(settings);
-        builder.Services.AddHttpClient(id, http => http.Timeout = Timeout.InfiniteTimeSpan)
+        builder
+            .Services.AddHttpClient(id, http => http.Timeout = Timeout.InfiniteTimeSpan)
             .ConfigurePrimaryHttpMessageHandler(VideoPlatformClient.NewHandler)
             .SetHandlerLifetime(Timeout.InfiniteTimeSpan)
-            .ConfigureAdditionalHttpMessageHandlers((handlers, _) =>
-            {
-                // The service defaults' handler would repeat unsafe requests, and end a part after ten seconds.
-                handlers.Where(each => each.GetType().Name == "ResilienceHandler").ToList().ForEach(each => handlers.Remove(each));
-            });
+            .ConfigureAdditionalHttpMessageHandlers(
+                (handlers, _) =>
+                {
+                    // The service defaults' handler would repeat unsafe requests, and end a part after ten seconds.
+                    handlers.Where(each => each.GetType().Name == "ResilienceHandler").ToList().ForEach(each => handlers.Remove(each));
+                }
+            );
         if (!settings.DisableHealthChecks && builder.Properties.TryAdd(id, true))
         {
             builder.Services.AddHealthChecks().Add(new(id, services => new Check(Create(services)), null, null, TimeSpan.FromSeconds(5)));
@@ -63,7 +77,7 @@ public static class VideoPlatformHosting
     {
         public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
         {
-            using var response = await client.SendAsync(new(Get, "/health"), cancellationToken);
+            using var response = await client.AttemptAsync(new(Get, "/health"), cancellationToken);
             return HealthCheckResult.Healthy();
         }
     }

@@ -13,7 +13,7 @@ public sealed class VideoPlatformSettings
     /// <summary>For how long after its first failure a request is retried. Zero turns retries off.</summary>
     public TimeSpan RetryFor { get; set; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>For one attempt, and for a pause in a download. Sending a file or a part has 30 minutes.</summary>
+    /// <summary>For one attempt, and for a pause in a transfer. Sending a file or a part has 30 minutes.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(100);
 
     /// <summary>How many parts of an upload are sent together.</summary>

@@ -25,9 +25,12 @@ public sealed class WebhookVerifier(string secret, TimeProvider? time = null)
         var (sent, now) = (header("webhook-timestamp"), (time ?? TimeProvider.System).GetUtcNow().ToUnixTimeSeconds());
         byte[] signed = [.. Encoding.UTF8.GetBytes($"{header("webhook-id")}.{sent}."), .. body];
         var expected = Encoding.UTF8.GetBytes($"v1,{Convert.ToBase64String(HMACSHA256.HashData(_key, signed))}");
-        return long.TryParse(sent, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
+        return
+            long.TryParse(sent, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
             && Math.Abs(now - seconds) <= ToleranceSeconds
-            && $"{header("webhook-signature")}".Split(' ').Any(each => CryptographicOperations.FixedTimeEquals(expected, Encoding.UTF8.GetBytes(each)))
+            && $"{header("webhook-signature")}"
+                .Split(' ')
+                .Any(each => CryptographicOperations.FixedTimeEquals(expected, Encoding.UTF8.GetBytes(each)))
             ? JsonSerializer.Deserialize<WebhookNotice>(body, WireJson.SnakeCase)
             : null;
     }

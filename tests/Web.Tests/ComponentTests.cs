@@ -1,7 +1,6 @@
 using Bunit;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Extensions.DependencyInjection;
-using VideoPlatform.Web.Api;
 using VideoPlatform.Web.Components;
 using VideoPlatform.Web.Components.Details;
 using VideoPlatform.Web.Components.Streams;
@@ -68,6 +67,18 @@ public sealed class ComponentTests : BunitContext
         Assert.Equal(
             (state, mark, mark == "now"),
             (marked.GetAttribute("data-key"), marked.ClassName, marked.HasAttribute("aria-current"))
+        );
+    }
+
+    [Theory]
+    [InlineData(false, "720p, 360p")]
+    [InlineData(true, "720p, 360p (source passed through)")]
+    public void The_health_of_an_input_lists_its_renditions(bool passthrough, string shown)
+    {
+        LiveIngest ingest = new(null, null, null, new(null, null, 0, [], ["720p", "360p"], passthrough), _noon);
+        Assert.Equal(
+            shown,
+            Render<InputHealth>(component => component.Add(p => p.Of, ingest)).Find(".facts dd:last-child").TextContent.Trim()
         );
     }
 

@@ -84,7 +84,7 @@ internal sealed partial class FormUpload(
                 return Problems.InsufficientStorage.ToResult();
             }
 
-            NewVideo video = new(
+            IncomingVideo video = new(
                 videoId,
                 uploader?.OwnerId,
                 uploader is null ? credentials.PseudonymOf(client) : null,
@@ -116,7 +116,7 @@ internal sealed partial class FormUpload(
         }
     }
 
-    private async Task<IResult> ReadAsync(UploadForm form, IReadOnlyList<FormApi> apis, NewVideo video, CancellationToken ct)
+    private async Task<IResult> ReadAsync(UploadForm form, IReadOnlyList<FormApi> apis, IncomingVideo video, CancellationToken ct)
     {
         using var file = await form.FindFileAsync(apis, ct);
         if (file is null)
@@ -153,7 +153,7 @@ internal sealed partial class FormUpload(
     private static async Task<Problem?> CompareAsync(
         UploadForm form,
         UploadedFile file,
-        NewVideo video,
+        IncomingVideo video,
         SourceHashes? first,
         CancellationToken ct
     )

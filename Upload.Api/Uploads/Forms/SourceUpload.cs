@@ -12,7 +12,7 @@ internal sealed record IdempotencyKey(string Scope, string Value);
 /// <param name="Key">Renewed while the upload runs.</param>
 /// <param name="Token">The upload token, or <see langword="null"/> if the account itself uploads.</param>
 /// <param name="MaxBytes">The largest accepted file.</param>
-internal sealed record NewVideo(Guid Id, Guid? OwnerId, string? Client, IdempotencyKey? Key, UploadToken? Token, long MaxBytes);
+internal sealed record IncomingVideo(Guid Id, Guid? OwnerId, string? Client, IdempotencyKey? Key, UploadToken? Token, long MaxBytes);
 
 /// <summary>
 /// Stores one file, from its first byte until the video is UPLOADED: row, multipart upload, parts, COMPLETING, object, commit. An upload
@@ -35,7 +35,7 @@ internal sealed class SourceUpload(
     /// <summary>Transfers the file to S3, verifies it together with the rest of the form, and completes the upload.</summary>
     /// <param name="ct">Cancelled when the client disconnects.</param>
     /// <returns>The problem, or <see langword="null"/> if the video is UPLOADED.</returns>
-    public async Task<Problem?> StoreAsync(UploadForm form, UploadedFile file, NewVideo video, CancellationToken ct)
+    public async Task<Problem?> StoreAsync(UploadForm form, UploadedFile file, IncomingVideo video, CancellationToken ct)
     {
         var (token, isStored) = (0L, false);
         try
@@ -107,7 +107,7 @@ internal sealed class SourceUpload(
     }
 
     /// <exception cref="BodyException">The video cannot have the visibility that the form asks for.</exception>
-    private static UploadFields FieldsOf(UploadForm form, UploadedFile file, NewVideo video)
+    private static UploadFields FieldsOf(UploadForm form, UploadedFile file, IncomingVideo video)
     {
         var refusal = form.Fields.Read(video.Token, out var fields)
             ?? (
@@ -122,7 +122,7 @@ internal sealed class SourceUpload(
     }
 
     /// <returns><see langword="false"/> if the upload's lease is lost, which ends the transfer.</returns>
-    private async Task<bool> RenewAsync(NewVideo video, long token, CancellationToken ct)
+    private async Task<bool> RenewAsync(IncomingVideo video, long token, CancellationToken ct)
     {
         var isHeld = await uploads.RenewAsync(video.Id, token, ct);
         if (isHeld && video.Key is { } key)
@@ -134,7 +134,7 @@ internal sealed class SourceUpload(
     }
 
     /// <param name="token">0 if the video has no row.</param>
-    private async Task RemoveAsync(NewVideo video, long token)
+    private async Task RemoveAsync(IncomingVideo video, long token)
     {
         if (token != 0)
         {

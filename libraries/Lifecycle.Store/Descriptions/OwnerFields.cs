@@ -36,7 +36,10 @@ public sealed record OwnerFields(
     public static bool NeedsToken(string? visibility) => visibility is Private or Internal;
 
     /// <returns>The title, or else the name of the file without its extension.</returns>
-    internal string TitleOr(string? fileName) => Title ?? (string.IsNullOrEmpty(fileName) ? Untitled : MediaExtensions.Remove(fileName));
+    internal string TitleOr(string? fileName) => TitleOf(Title, fileName);
+
+    internal static string TitleOf(string? title, string? fileName) =>
+        title ?? (string.IsNullOrEmpty(fileName) ? Untitled : MediaExtensions.Remove(fileName));
 
     /// <param name="first">The index of the first of the <see cref="Columns"/>.</param>
     internal static OwnerFields Read(NpgsqlDataReader row, int first) =>

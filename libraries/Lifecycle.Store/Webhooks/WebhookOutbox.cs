@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
+using Lifecycle.Store.Descriptions;
 
 namespace Lifecycle.Store.Webhooks;
 
@@ -46,7 +47,9 @@ public static class WebhookOutbox
                 row.GetNullable<string>(0),
                 row.GetNullable<long?>(1),
                 VideoLifecycle.StatusOf(state),
-row.GetNullable<string>(2), Descriptions.OwnerFields.TitleOf(row.GetNullable<string>(3), row.GetNullable<string>(0)), JsonNode.Parse(row.GetString(4))!.AsObject()
+                row.GetNullable<string>(2),
+                OwnerFields.TitleOf(row.GetNullable<string>(3), row.GetNullable<string>(0)),
+                JsonNode.Parse(row.GetString(4))!.AsObject()
             ),
             WebhookJson.Default.VideoEventData,
             traceParent,

@@ -24,7 +24,15 @@ public sealed record JobErrorData(string Category, string Reason);
 /// <param name="Size">The source's size in bytes.</param>
 /// <param name="Status">pending, processing, ready, failed or deleted.</param>
 /// <param name="Reason">Only for a failed video.</param>
-public sealed record VideoEventData(Guid Id, string? Filename, long? Size, string Status, string? Reason, string Title, JsonObject Metadata);
+public sealed record VideoEventData(
+    Guid Id,
+    string? Filename,
+    long? Size,
+    string Status,
+    string? Reason,
+    string Title,
+    JsonObject Metadata
+);
 
 /// <param name="TotalSize">The announced size in bytes.</param>
 /// <param name="UploadedBytes">The bytes that had arrived.</param>

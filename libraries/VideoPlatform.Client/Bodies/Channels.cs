@@ -36,4 +36,14 @@ public sealed record BroadcastInfo(string Id, string Title, DateTimeOffset LiveA
 public sealed record BroadcastList(IReadOnlyList<BroadcastInfo> Broadcasts);
 
 /// <summary>Fields that are null stay as they are.</summary>
-public sealed record ChannelEdit(string? Title = null, string? Visibility = null, string? Latency = null, int? ReconnectSeconds = null, int? Slots = null, bool? Passthrough = null, bool? Rehearsal = null, Guid? PlaylistId = null, DateTimeOffset? NextStartAt = null);
+public sealed record ChannelEdit(
+    string? Title = null,
+    string? Visibility = null,
+    string? Latency = null,
+    int? ReconnectSeconds = null,
+    int? Slots = null,
+    bool? Passthrough = null,
+    bool? Rehearsal = null,
+    Guid? PlaylistId = null,
+    DateTimeOffset? NextStartAt = null
+);

@@ -51,4 +51,12 @@ public sealed record DeadLetterInfo(
 public sealed record DeadLetterPage(IReadOnlyList<DeadLetterInfo> Entries, string? Next);
 
 /// <param name="Bitrate">Bits per second.</param>
-public sealed record TranscodeOrder(string Resolution, string OutputFormat = "mp4", string? Codec = null, long? Bitrate = null, string? Preset = null, int? Priority = null, IReadOnlyList<Guid>? DependsOn = null);
+public sealed record TranscodeOrder(
+    string Resolution,
+    string OutputFormat = "mp4",
+    string? Codec = null,
+    long? Bitrate = null,
+    string? Preset = null,
+    int? Priority = null,
+    IReadOnlyList<Guid>? DependsOn = null
+);

@@ -35,6 +35,11 @@ public sealed record ChapterInfo(double Start, string Title);
 public sealed record ChapterList(IReadOnlyList<ChapterInfo> Chapters, string Origin);
 
 /// <summary>Fields that are null stay as they are.</summary>
-public sealed record PlaylistEdit(string? Title = null, string? Description = null, string? Visibility = null, IReadOnlyList<Guid>? VideoIds = null);
+public sealed record PlaylistEdit(
+    string? Title = null,
+    string? Description = null,
+    string? Visibility = null,
+    IReadOnlyList<Guid>? VideoIds = null
+);
 
 public sealed record ProfileInfo(string? DisplayName);

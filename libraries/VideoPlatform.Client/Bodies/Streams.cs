@@ -70,7 +70,15 @@ public sealed record LiveIngest(
 public sealed record LiveEndpoint(string Url, string Protocol = "rtmp", string? BackupUrl = null);
 
 /// <param name="ClockDriftSeconds">How far the encoder's clock has moved ahead since it connected.</param>
-public sealed record LiveHealth(LivePicture? Picture, LiveSound? Sound, double? ClockDriftSeconds, IReadOnlyList<LiveProblem>? Problems);
+/// <param name="Passthrough">Whether viewers can get the source's video without encoding.</param>
+public sealed record LiveHealth(
+    LivePicture? Picture,
+    LiveSound? Sound,
+    double? ClockDriftSeconds,
+    IReadOnlyList<LiveProblem>? Problems,
+    IReadOnlyList<string>? Renditions = null,
+    bool Passthrough = false
+);
 
 public sealed record LivePicture(string? Codec, int? Width, int? Height, double? FrameRate, int? Kbps, double? KeyFrameSeconds);
 

@@ -95,11 +95,29 @@ public sealed record IssuedUploadToken(string Id, string Token, DateTimeOffset E
 
 /// <summary>Fields that are null stay as they are.</summary>
 /// <param name="Metadata">Is merged into the video's. A null inside it removes that key.</param>
-public sealed record VideoEdit(string? Title = null, string? Description = null, IReadOnlyList<string>? Tags = null, string? Language = null, JsonObject? Metadata = null, string? Visibility = null, bool? AllowDownload = null);
+public sealed record VideoEdit(
+    string? Title = null,
+    string? Description = null,
+    IReadOnlyList<string>? Tags = null,
+    string? Language = null,
+    JsonObject? Metadata = null,
+    string? Visibility = null,
+    bool? AllowDownload = null
+);
 
 /// <param name="Q">Words to search for.</param>
 /// <param name="Scope">own or own_and_public. Without it, an admin gets all videos.</param>
-public sealed record VideoCriteria(string? Q = null, string? Status = null, string? Visibility = null, string? Tag = null, string? Sort = null, string? Scope = null, string? Owner = null, DateTimeOffset? CreatedAfter = null, DateTimeOffset? CreatedBefore = null);
+public sealed record VideoCriteria(
+    string? Q = null,
+    string? Status = null,
+    string? Visibility = null,
+    string? Tag = null,
+    string? Sort = null,
+    string? Scope = null,
+    string? Owner = null,
+    DateTimeOffset? CreatedAfter = null,
+    DateTimeOffset? CreatedBefore = null
+);
 
 /// <param name="Status">The HTTP status for this video.</param>
 public sealed record BatchOutcome(string? Id, int Status, string? Detail);
@@ -108,4 +126,10 @@ public sealed record BatchOutcome(string? Id, int Status, string? Detail);
 /// <param name="MaxHeight">The largest rendition: 720 for 720p.</param>
 /// <param name="Addresses">Viewers' addresses and networks.</param>
 /// <param name="Referrers">Hosts of the pages that may play it.</param>
-public sealed record PlaybackLimits(int ExpiresIn = 3600, int? MaxHeight = null, IReadOnlyList<string>? Addresses = null, IReadOnlyList<string>? Referrers = null, bool? Download = null);
+public sealed record PlaybackLimits(
+    int ExpiresIn = 3600,
+    int? MaxHeight = null,
+    IReadOnlyList<string>? Addresses = null,
+    IReadOnlyList<string>? Referrers = null,
+    bool? Download = null
+);
