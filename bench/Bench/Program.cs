@@ -18,6 +18,7 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["live"] = LiveBench.RunAsync,
     ["latency"] = LatencyBench.RunAsync,
     ["upload"] = UploadBench.RunAsync,
+    ["cli"] = CliBench.RunAsync,
     ["status"] = StatusBench.RunAsync,
     ["search"] = SearchBench.RunAsync,
     ["transcripts"] = TranscriptsBench.RunAsync,

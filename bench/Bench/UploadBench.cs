@@ -89,7 +89,7 @@ internal static class UploadBench
     }
 
     /// <summary>Creates a file of random bytes, which cannot be compressed or deduplicated.</summary>
-    private static async Task<string> FileAsync(Session session, string name, long bytes, CancellationToken ct)
+    public static async Task<string> FileAsync(Session session, string name, long bytes, CancellationToken ct)
     {
         var path = Path.Combine(session.Scratch, name);
         var block = RandomNumberGenerator.GetBytes(1 << 20);

@@ -1,0 +1,63 @@
+using System.Text;
+using VideoPlatform.Cli.Folders;
+using static VideoPlatform.Cli.Commands.SharedInputs;
+
+namespace VideoPlatform.Cli.Commands;
+
+internal static class CaptionCommands
+{
+    private static readonly Argument<string> _language = new("language") { Description = "Such as en or pt-BR" };
+    private static readonly Argument<string> _file = new("file") { Description = "SRT, WebVTT or ASS" };
+    private static readonly Option<string> _label = new("--label") { Description = "The track's name in menus" };
+
+    public static Command All() =>
+        new("captions", "List, add, get, delete or transcribe captions")
+        {
+            CommandCall.Define("list", "List a video's tracks", [VideoId], ListAsync),
+            CommandCall.Define("add", "Add or replace a track", [VideoId, _language, _file, _label], AddAsync),
+            CommandCall.Define("get", "Print a track as WebVTT", [VideoId, _language], GetAsync),
+            CommandCall.Define("delete", "Delete a track", [VideoId, _language], DeleteAsync),
+            CommandCall.Define("transcribe", "Start a job that makes automatic captions", [VideoId, _language], TranscribeAsync),
+        };
+
+    private static async Task ListAsync(CommandCall call, CancellationToken ct) =>
+        call.Print.Table(await call.Client.ListCaptionsAsync(call.Get(VideoId), ct), ["LANGUAGE", "ORIGIN", "CUES", "LABEL"], track =>
+            [track.Language, track.Origin, track.Cues, track.Label]
+        );
+
+    private static async Task AddAsync(CommandCall call, CancellationToken ct)
+    {
+        await call.Client.PutCaptionsAsync(
+            call.Get(VideoId),
+            call.Get(_language),
+            LocalFiles.ReadSmall(call.Get(_file)),
+            call.Get(_label),
+            ct
+        );
+        await ListAsync(call, ct);
+    }
+
+    private static async Task GetAsync(CommandCall call, CancellationToken ct)
+    {
+        using MemoryStream track = new();
+        await call.Client.DownloadCaptionsAsync(call.Get(VideoId), call.Get(_language), track, ct);
+        var vtt = Encoding.UTF8.GetString(track.ToArray());
+        if (Console.IsOutputRedirected && !call.Get(CommandCall.Json))
+        {
+            await using var output = Console.OpenStandardOutput(); // a file gets the exact bytes
+            await output.WriteAsync(track.ToArray(), ct);
+            return;
+        }
+
+        call.Print.Result(new { vtt }, vtt.Split('\n'));
+    }
+
+    private static async Task DeleteAsync(CommandCall call, CancellationToken ct)
+    {
+        await call.Client.DeleteCaptionsAsync(call.Get(VideoId), call.Get(_language), ct);
+        await ListAsync(call, ct);
+    }
+
+    private static async Task TranscribeAsync(CommandCall call, CancellationToken ct) =>
+        JobCommands.Print(call, await call.Client.TranscribeAsync(call.Get(VideoId), call.Get(_language), ct));
+}

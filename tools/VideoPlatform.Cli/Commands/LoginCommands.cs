@@ -1,0 +1,63 @@
+using System.Net;
+using Spectre.Console;
+
+namespace VideoPlatform.Cli.Commands;
+
+internal static class LoginCommands
+{
+    public static Command LogIn()
+    {
+        Argument<string?> address = new("url") { Description = "Such as https://video.example.com", Arity = ArgumentArity.ZeroOrOne };
+        Option<string> email = new("--email") { Description = "Read this account's password instead, and create a key" };
+        return CommandCall.Define("login", "Store an API key, from a prompt or standard input", [address, email], async (call, ct) =>
+        {
+            var url = SavedLogin.ParseUrl(
+                call.Get(address) ?? SavedLogin.Variable("VIDEOPLATFORM_URL") ?? SavedLogin.Read()?.Url.AbsoluteUri
+            );
+            var login = call.Get(email) is { } name
+                ? await CreateKeyAsync(call, url, name, ct)
+                : new(url, (await ReadSecretAsync("API key", ct)).Trim());
+            var account = await call.Connect(login).GetAccountAsync(ct);
+            login.Save();
+            call.Print.Result(new { url, account.Email }, $"Logged in to {url} as {account.Email}.");
+        });
+    }
+
+    public static Command LogOut() =>
+        CommandCall.Define("logout", "Remove the stored key, and revoke it if 'vp login' has created it", [], async (call, ct) =>
+        {
+            var login = SavedLogin.Read();
+            if (login?.KeyId is { } id)
+            {
+                PlatformRequest revoke = new(HttpMethod.Delete, $"/api/v1/api-keys/{id}") { Accepts = HttpStatusCode.Unauthorized };
+                (await call.Connect(login).SendAsync(revoke, ct)).Dispose();
+            }
+
+            if (File.Exists(SavedLogin.FilePath))
+            {
+                File.Delete(SavedLogin.FilePath);
+            }
+
+            call.Print.Result(new { login?.Url }, "Logged out.");
+        });
+
+    private static async Task<SavedLogin> CreateKeyAsync(CommandCall call, Uri url, string email, CancellationToken ct)
+    {
+        var login = await call.Connect(url).LogInAsync(email, await ReadSecretAsync("Password", ct), ct);
+        var client = call.Connect(url, token: login.Token);
+        var key = await client.CreateApiKeyAsync($"vp on {Environment.MachineName}", ct);
+        await client.LogOutAsync(ct);
+        return new(url, key.Key!, key.Id);
+    }
+
+    /// <summary>Secrets are not arguments, which other users and the shell's history would see.</summary>
+    private static async Task<string> ReadSecretAsync(string name, CancellationToken ct)
+    {
+        var secret =
+            Console.IsInputRedirected ? await Console.In.ReadLineAsync(ct)
+            : Printer.Screen.Profile.Capabilities.Interactive
+                ? await new TextPrompt<string>($"{name}:").Secret().ShowAsync(Printer.Screen, ct)
+            : null;
+        return secret is { Length: > 0 } ? secret : throw new ExitException(ExitStatus.Usage, $"{name} expected on standard input.");
+    }
+}

@@ -1,0 +1,39 @@
+namespace VideoPlatform.Cli.Folders;
+
+internal static class LocalFiles
+{
+    /// <summary>The platform's limit for a poster, and a little above that for captions.</summary>
+    private const int MaxSmallBytes = 10 << 20;
+
+    /// <summary>Follows links. A pipe or a device counts as empty, so it is never opened.</summary>
+    public static long SizeOf(string path) =>
+        new FileInfo(File.ResolveLinkTarget(Path.GetFullPath(path), returnFinalTarget: true)?.FullName ?? path).Length is > 0 and var size
+            ? size
+            : throw new InvalidDataException($"{Path.GetFileName(path)} is empty.");
+
+    public static byte[] ReadSmall(string path) =>
+        SizeOf(path) <= MaxSmallBytes
+            ? File.ReadAllBytes(path)
+            : throw new InvalidDataException($"{Path.GetFileName(path)} is larger than 10 MiB.");
+
+    /// <summary>Gives the file its name only when it is whole. Until then it is hidden, also from an upload.</summary>
+    public static async Task WriteAsync(string path, Func<Stream, Task> write)
+    {
+        var temporary = Path.Combine(Path.GetDirectoryName(path)!, $".{Path.GetFileName(path)}.part");
+        var file = File.Create(temporary);
+        try
+        {
+            await using (file)
+            {
+                await write(file);
+                file.Flush(flushToDisk: true);
+            }
+
+            File.Move(temporary, path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(temporary);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+
+namespace VideoPlatform.Cli.Folders;
+
+/// <summary>The JSON file beside a video.</summary>
+/// <param name="Filename">The name on the platform, if it is not the file's.</param>
+/// <param name="CreatedAt">Only orders the uploads.</param>
+/// <param name="CaptionLabels">By language.</param>
+internal sealed record VideoSidecar(
+    string? Title = null,
+    string? Description = null,
+    [property: JsonConverter(typeof(TagListConverter))] string[]? Tags = null,
+    string? Language = null,
+    string? Visibility = null,
+    bool? AllowDownload = null,
+    JsonObject? Metadata = null,
+    string? Filename = null,
+    DateTimeOffset? CreatedAt = null,
+    SidecarTrim? Trim = null,
+    IReadOnlyList<ChapterInfo>? Chapters = null,
+    IReadOnlyDictionary<string, string>? CaptionLabels = null
+);
+
+internal sealed record SidecarTrim(double Start = 0, double? End = null);
+
+/// <param name="Videos">Paths from the folder of the playlists' file.</param>
+internal sealed record FolderPlaylist(string Title, IReadOnlyList<string?> Videos, string? Description = null, string? Visibility = null);
+
+/// <summary>Also reads text with commas, as the API's uploads do.</summary>
+internal sealed class TagListConverter : JsonConverter<string[]>
+{
+    public override string[]? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        reader.TokenType == JsonTokenType.String
+            ? reader.GetString()!.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            :
+            [
+                .. JsonElement
+                    .ParseValue(ref reader)
+                    .EnumerateArray()
+                    .Select(tag => tag.ValueKind is JsonValueKind.String or JsonValueKind.Number ? $"{tag}" : throw new JsonException()),
+            ];
+
+    public override void Write(Utf8JsonWriter writer, string[] value, JsonSerializerOptions options) =>
+        JsonSerializer.Serialize(writer, value, options);
+}

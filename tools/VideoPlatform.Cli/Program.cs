@@ -1,0 +1,31 @@
+using System.CommandLine.Invocation;
+using VideoPlatform.Cli;
+using VideoPlatform.Cli.Commands;
+
+RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or set VIDEOPLATFORM_URL and VIDEOPLATFORM_API_KEY.")
+{
+    CommandCall.Json,
+    CommandCall.RetrySeconds,
+    LoginCommands.LogIn(),
+    LoginCommands.LogOut(),
+    LibraryCommands.Upload(),
+    VideoCommands.List(),
+    VideoCommands.Show(),
+    VideoCommands.Edit(),
+    VideoCommands.Delete(),
+    VideoCommands.Restore(),
+    CaptionCommands.All(),
+    ChannelCommands.All(),
+    JobCommands.All(),
+    LibraryCommands.Export(),
+};
+
+// A title or a file name can begin with @.
+var parsed = root.Parse(args is [] ? ["--help"] : args, new() { ResponseFileTokenReplacer = null });
+if (parsed.Action is ParseErrorAction)
+{
+    var errors = string.Join(' ', parsed.Errors.Select(error => error.Message));
+    return (int)new Printer(args.Contains("--json")).Fail(new ExitException(ExitStatus.Usage, $"{errors} See --help."));
+}
+
+return await parsed.InvokeAsync(cancellationToken: CancellationToken.None);
