@@ -1,6 +1,7 @@
 using Bunit;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Extensions.DependencyInjection;
+using VideoPlatform.Web.Api;
 using VideoPlatform.Web.Components;
 using VideoPlatform.Web.Components.Details;
 using VideoPlatform.Web.Components.Streams;
