@@ -10,7 +10,7 @@ public sealed record Account(
     int? DailyQuota,
     DateTimeOffset CreatedAt,
     int Quota,
-    int UsedQuota,
+    long UsedQuota,
     DateTimeOffset? QuotaResetsAt,
     bool Disabled = false,
     bool HasPassword = true,

@@ -29,7 +29,7 @@ public sealed record Job(
 /// <param name="Error">Why its last run failed.</param>
 public sealed record JobTask(string Kind, string Status, double Progress, int Attempt, string? WorkerId, string? Error);
 
-public sealed record JobConfig(string? Resolution, string? OutputFormat, string? Codec, int? Bitrate, string? Preset);
+public sealed record JobConfig(string? Resolution, string? OutputFormat, string? Codec, long? Bitrate, string? Preset);
 
 public sealed record JobError(string Category, string Reason);
 

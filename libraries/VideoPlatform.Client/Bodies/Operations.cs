@@ -1,17 +1,17 @@
 namespace VideoPlatform.Client;
 
 public sealed record Metrics(
-    int QueueDepth,
-    int DlqDepth,
-    int ActiveJobs,
+    long QueueDepth,
+    long DlqDepth,
+    long ActiveJobs,
     long TotalJobs,
     long CompletedJobs,
     long FailedJobs,
     long CancelledJobs,
     double? AverageWaitTimeSeconds,
     double? AverageProcessTimeSeconds,
-    int WorkerCount,
-    int HealthyWorkers
+    long WorkerCount,
+    long HealthyWorkers
 );
 
 public sealed record Worker(string WorkerId, string Status, DateTimeOffset LastHeartbeat, Guid? CurrentJob, long ProcessedJobs);

@@ -9,7 +9,7 @@ public sealed partial class VideoPlatformClient
         );
 
     public IAsyncEnumerable<Job> ListJobsAsync(string? status = null, Guid? videoId = null, CancellationToken ct = default) =>
-        PagesAsync<Job>(WithQuery("/api/v1/jobs", new { status, videoId }), "jobs", ct);
+        PagesAsync<Job>(WithQuery(videoId is null ? "/api/v1/jobs" : $"/api/v1/jobs?videoId={videoId}", new { status }), "jobs", ct);
 
     public Task<Job> GetJobAsync(Guid jobId, CancellationToken ct = default) => SendAsync<Job>(new(Get, $"/api/v1/jobs/{jobId}"), ct);
 

@@ -144,7 +144,7 @@ public sealed class ClientContractTests
         }
 
         schema = Resolve(schema);
-        var kind = value.GetValueKind();
+        var (kind, isFreeForm) = (value.GetValueKind(), schema.AsObject().Count == 0);
         ExpectType(name, schema, kind is JsonValueKind.True or JsonValueKind.False ? "boolean" : $"{kind}".ToLowerInvariant());
         foreach (var required in schema["required"]?.AsArray() ?? [])
         {
@@ -153,12 +153,12 @@ public sealed class ClientContractTests
 
         foreach (var (key, field) in value as JsonObject ?? [])
         {
-            CompareBody($"{name}.{key}", field!, schema["properties"]?[key]);
+            CompareBody($"{name}.{key}", field!, isFreeForm ? schema : schema["properties"]?[key]);
         }
 
         foreach (var item in value as JsonArray ?? [])
         {
-            CompareBody(name, item!, schema["items"]);
+            CompareBody(name, item!, isFreeForm ? schema : schema["items"]);
         }
     }
 
