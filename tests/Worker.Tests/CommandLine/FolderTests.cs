@@ -88,6 +88,7 @@ public sealed class FolderTests
     [InlineData("""{"title":"a" "tags":[]}""", "invalid JSON")]
     [InlineData("""{"title":"Été"}""", "UTF-8")]
     [InlineData("""{"metadata":{"a":"\ud800"}}""", ".json")]
+    [InlineData("""{"created_at":"01/02/2026"}""", "'created_at'")]
     [InlineData("null", "object")]
     public async Task Unclear_metadata_is_refused_with_its_cause(string json, string cause)
     {

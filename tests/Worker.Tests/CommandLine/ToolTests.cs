@@ -99,7 +99,7 @@ public sealed class ToolTests(Servers servers)
         await platform.RunAsync(0, "export", _export);
         Assert.Contains("1 skipped.", await platform.RunAsync(0, "export", _export), StringComparison.Ordinal);
         await platform.RegisterAsync("second@example.com");
-        await platform.RunAsync(0, "upload", _export, "--wait");
+        await platform.RunAsync(0, ["upload", .. Directory.GetFiles(_export), "--wait"]); // as from a shell's *
         Assert.Equal(library, await platform.ReadLibraryAsync());
 
         await File.WriteAllBytesAsync($"{_export}/cut off.mp4", (await File.ReadAllBytesAsync(await ClipAsync()))[..500]);

@@ -2,7 +2,10 @@ namespace VideoPlatform.Cli.Folders;
 
 /// <summary>The paths of a video and of the files that belong to it.</summary>
 /// <param name="Captions">By language.</param>
-internal sealed record VideoFiles(string Path, string? Sidecar, string? Poster, Dictionary<string, string> Captions);
+internal sealed record VideoFiles(string Path, string? Sidecar, string? Poster, Dictionary<string, string> Captions)
+{
+    public IEnumerable<string?> Attachments => [Sidecar, Poster, .. Captions.Values];
+}
 
 /// <summary>Sorts the files of one folder by their names.</summary>
 internal sealed record FolderListing(IReadOnlyList<VideoFiles> Videos, string? Playlists, IReadOnlyList<string> Ignored)
@@ -36,9 +39,7 @@ internal sealed record FolderListing(IReadOnlyList<VideoFiles> Videos, string? P
             }
         }
 
-        var used = videos
-            .SelectMany(video => (string?[])[video.Path, video.Sidecar, video.Poster, .. video.Captions.Values])
-            .Append(playlists);
+        var used = videos.SelectMany(video => video.Attachments.Append(video.Path)).Append(playlists);
         return new(videos, playlists, [.. files.Except(used.OfType<string>())]);
 
         string? Beside(string video, params string[] endings) =>

@@ -16,7 +16,7 @@ internal sealed record VideoSidecar(
     bool? AllowDownload = null,
     JsonObject? Metadata = null,
     string? Filename = null,
-    DateTimeOffset? CreatedAt = null,
+    [property: JsonConverter(typeof(YearFirstDateConverter))] DateTimeOffset? CreatedAt = null,
     SidecarTrim? Trim = null,
     IReadOnlyList<ChapterInfo>? Chapters = null,
     IReadOnlyDictionary<string, string>? CaptionLabels = null
@@ -43,4 +43,16 @@ internal sealed class TagListConverter : JsonConverter<string[]>
 
     public override void Write(Utf8JsonWriter writer, string[] value, JsonSerializerOptions options) =>
         JsonSerializer.Serialize(writer, value, options);
+}
+
+/// <summary>Reads any date that begins with its year, because 01/02/2026 is ambiguous.</summary>
+internal sealed class YearFirstDateConverter : JsonConverter<DateTimeOffset>
+{
+    public override DateTimeOffset Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        reader.GetString() is { } text && text.Take(4).All(char.IsAsciiDigit) && DateTimeOffset.TryParse(text, out var date)
+            ? date
+            : throw new JsonException();
+
+    public override void Write(Utf8JsonWriter writer, DateTimeOffset value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(value);
 }

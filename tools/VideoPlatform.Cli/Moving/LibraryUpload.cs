@@ -11,11 +11,14 @@ internal sealed class LibraryUpload(VideoPlatformClient client, MoveReport repor
     private readonly Dictionary<string, LocalVideo> _files = [];
     private readonly Dictionary<string, Guid> _ids = [];
     private readonly List<string> _playlists = [];
+    private readonly Dictionary<string, FolderListing> _listings = [];
+    private readonly HashSet<string> _named = [];
 
     private string? FreshKey => again ? $"{Guid.NewGuid()}" : null;
 
-    public async Task RunAsync(IEnumerable<string> sources, bool wait, CancellationToken ct)
+    public async Task RunAsync(IReadOnlyList<string> sources, bool wait, CancellationToken ct)
     {
+        _named.UnionWith(sources.Where(File.Exists).Select(Path.GetFullPath));
         foreach (var source in sources.Distinct())
         {
             if (Uri.TryCreate(source, UriKind.Absolute, out var url) && url.Scheme is "http" or "https")
@@ -74,7 +77,26 @@ internal sealed class LibraryUpload(VideoPlatformClient client, MoveReport repor
     private Task AddFileAsync(string path)
     {
         var full = Path.GetFullPath(path);
-        var listing = FolderListing.Of(Directory.EnumerateFiles(Path.GetDirectoryName(full)!).Union([full]), full);
+        var folder = Path.GetDirectoryName(full)!;
+        var listing = _listings[folder] = _listings.GetValueOrDefault(folder) ?? FolderListing.Of(Directory.EnumerateFiles(folder));
+
+        // A shell's * also names playlists, captions and metadata.
+        if (full == listing.Playlists)
+        {
+            _playlists.Add(path);
+            return Task.CompletedTask;
+        }
+
+        if (listing.Videos.Any(video => video.Attachments.Contains(full) && _named.Contains(video.Path)))
+        {
+            return Task.CompletedTask;
+        }
+
+        if (listing.Videos.All(video => video.Path != full))
+        {
+            listing = FolderListing.Of(Directory.EnumerateFiles(folder).Union([full]), full);
+        }
+
         return AddAsync(listing.Videos.First(video => video.Path == full) with { Path = path });
     }
 
