@@ -72,6 +72,18 @@ public sealed class ComponentTests : BunitContext
     }
 
     [Theory]
+    [InlineData(false, "720p, 360p")]
+    [InlineData(true, "720p, 360p (source passed through)")]
+    public void The_health_of_an_input_lists_its_renditions(bool passthrough, string shown)
+    {
+        LiveIngest ingest = new(null, null, null, new(null, null, 0, [], ["720p", "360p"], passthrough), _noon);
+        Assert.Equal(
+            shown,
+            Render<InputHealth>(component => component.Add(p => p.Of, ingest)).Find(".facts dd:last-child").TextContent.Trim()
+        );
+    }
+
+    [Theory]
     [InlineData(0.05, null, "No problems", "since it connected")]
     [InlineData(-1.5, null, "−1.5 s since it connected", "Nothing has arrived")]
     [InlineData(0, "The sound has stopped.", "The sound has stopped.", "No problems")]
