@@ -43,7 +43,7 @@ internal readonly record struct AvcConfiguration(int LengthBytes, ReadOnlyMemory
                 case Slice or IdrSlice:
                     slices.AddRange(before[..^sample.Length]);
                     break;
-                case 7 or 8 when !unit.SequenceEqual(SequenceSet.Span) && !unit.SequenceEqual(PictureSet.Span):
+                case 7 or 8 when !IsSame(unit, SequenceSet.Span) && !IsSame(unit, PictureSet.Span):
                     throw new InvalidDataException("A sample changes the parameter sets.");
             }
         }
@@ -68,6 +68,10 @@ internal readonly record struct AvcConfiguration(int LengthBytes, ReadOnlyMemory
         }
         return sample.IsEmpty && isIdr is { } found ? found : throw new InvalidDataException("A sample contains no picture.");
     }
+
+    /// <summary>No unit ends with a zero, but ffmpeg 5.1 can leave that of the next start code on a parameter set.</summary>
+    private static bool IsSame(ReadOnlySpan<byte> unit, ReadOnlySpan<byte> other) =>
+        unit.TrimEnd((byte)0).SequenceEqual(other.TrimEnd((byte)0));
 
     private ReadOnlySpan<byte> Take(ref ReadOnlySpan<byte> sample) =>
         NalUnits.TryTake(ref sample, LengthBytes, out var unit) && !unit.IsEmpty
