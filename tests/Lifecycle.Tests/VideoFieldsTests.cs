@@ -339,7 +339,7 @@ public sealed class VideoFieldsTests(SharedStore shared) : IClassFixture<SharedS
         Assert.Equal([WebhookEvents.VideoUpdated], await _store.EventsAsync(webhook!.Id));
         var payload = await _store.ScalarAsync<byte[]>("select payload from webhook_deliveries where webhook_id = $1", webhook.Id);
         Assert.Equal(
-            $$"""{"id":"{{id}}","filename":"a.mp4","size":10,"status":"pending"}""",
+            $$$"""{"id":"{{{id}}}","filename":"a.mp4","size":10,"status":"pending","title":"new","metadata":{"a":1.0}}""",
             JsonElement.Parse(payload).GetProperty("data").GetRawText()
         );
     }

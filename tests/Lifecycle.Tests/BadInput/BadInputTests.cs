@@ -170,6 +170,8 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
             { "GET", "/api/v1/videos/{videoId}/takedown" },
             { "POST", "/api/v1/streams/{streamId}/takedown" },
             { "POST", "/api/v1/users/{userId}/transfer" },
+            { "POST", "/api/v1/streams/{streamId}/playback-tokens" },
+            { "GET", "/api/v1/public/broadcasts" },
             { "GET", "/api/v1/usage" },
             { "PUT", "/api/v1/usage/default-quota" },
             { "PUT", "/api/v1/users/{userId}/storage-quota" },

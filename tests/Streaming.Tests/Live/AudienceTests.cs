@@ -52,6 +52,8 @@ public sealed class AudienceTests(LiveStack stack) : IClassFixture<LiveStack>
         await UntilAsync(status, "interrupted");
         await broadcast.EndAsync();
         await broadcast.RecordAsync("READY");
+        await UntilAsync(status, "offline"); // it is unlisted
+        await stack.Store.ExecuteAsync("update videos set visibility = 'public' where id = $1", broadcast.VideoId);
         await UntilAsync(status, $"/stream/{broadcast.VideoId}/manifest");
         await stack.Store.ExecuteAsync("update videos set visibility = 'private' where id = $1", broadcast.VideoId);
         Assert.DoesNotContain(broadcast.Id, await UntilAsync(status, "offline"), StringComparison.Ordinal);
