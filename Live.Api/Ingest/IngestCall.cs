@@ -11,6 +11,9 @@ internal sealed record IngestCall(string Name, string Key, string StreamId, stri
     /// <summary>The only application of the ingest.</summary>
     private const string Application = "live";
 
+    /// <summary>Whether the broadcaster cannot wait for a worker. The ingest then keeps its media until one comes.</summary>
+    public bool WantsBacklog { get; init; }
+
     /// <param name="call">The expected value of the field <c>call</c>.</param>
     /// <param name="matches">Whether a stream has a key.</param>
     /// <returns>The call, or <see langword="null"/> if the form, the key or the ingest's signature is invalid.</returns>
@@ -46,7 +49,7 @@ internal sealed record IngestCall(string Name, string Key, string StreamId, stri
             && Only("key") is { } key
             && matches(name!, key)
             && IngestOf(request) is { } ingest
-            ? new(name!, key, streamId, ingest)
+            ? new(name!, key, streamId, ingest) { WantsBacklog = form.ContainsKey("backlog") }
             : null;
 
         string? Only(string field) => form[field] is [var value] ? value : null;

@@ -17,6 +17,7 @@ internal sealed class PublisherWait(IngestPresence presence, TimeProvider time) 
     private static readonly TimeSpan _within = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan _removeWithin = TimeSpan.FromSeconds(2);
 
     /// <summary>However many broadcasters wait, they leave most database connections to the API.</summary>
     private readonly SemaphoreSlim _polling = new(2);
@@ -24,10 +25,24 @@ internal sealed class PublisherWait(IngestPresence presence, TimeProvider time) 
     public async Task<PublisherWaitEnd> WaitAsync(IngestCall call, CancellationToken ct)
     {
         var began = time.GetTimestamp();
-        return !await UntilAsync(() => presence.TryAddPublisherAsync(call.StreamId, call.Ingest, ct), began, ct)
-                ? PublisherWaitEnd.PublishedElsewhere
-            : await UntilAsync(() => presence.HasPlayerAsync(call.StreamId, call.Ingest, ct), began, ct) ? PublisherWaitEnd.WorkerPlays
-            : PublisherWaitEnd.NoWorker;
+        if (!await UntilAsync(() => presence.TryAddPublisherAsync(call.StreamId, call.Ingest, ct), began, ct))
+        {
+            return PublisherWaitEnd.PublishedElsewhere;
+        }
+
+        try
+        {
+            Task<bool> HasPlayerAsync() => presence.HasPlayerAsync(call.StreamId, call.Ingest, ct);
+            var hasPlayer = await (call.WantsBacklog ? HasPlayerAsync() : UntilAsync(HasPlayerAsync, began, ct));
+            return hasPlayer ? PublisherWaitEnd.WorkerPlays : PublisherWaitEnd.NoWorker;
+        }
+        catch (OperationCanceledException)
+        {
+            // The ingest reports only the departure of a broadcaster that it has admitted.
+            using CancellationTokenSource within = new(_removeWithin, time);
+            await presence.RemovePublisherAsync(call.StreamId, call.Ingest, within.Token);
+            throw;
+        }
     }
 
     public void Dispose() => _polling.Dispose();

@@ -29,7 +29,8 @@ internal sealed partial class MediaMtxBridge(
     {
         var address = ingest.Value.Address is "" or "0.0.0.0" or "::" ? IPAddress.Loopback : IPAddress.Parse(ingest.Value.Address);
         Uri url = new($"rtmp://{new IPEndPoint(address, ingest.Value.Port)}/live");
-        if (await OpenAsync(url, own => own.PublishAsync(url, $"{name}?key={Uri.EscapeDataString(key)}", ct), ct) is not { } admitted)
+        var path = $"{name}?key={Uri.EscapeDataString(key)}&backlog=1"; // SRT's handshake waits for the decision, by default for only 3 s
+        if (await OpenAsync(url, own => own.PublishAsync(url, path, ct), ct) is not { } admitted)
         {
             return false;
         }

@@ -41,6 +41,7 @@ internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, 
             new("call", route.Replace('-', '_')),
             new("name", claim.Name),
             new("key", claim.Key),
+            .. claim is { Publishes: true, WantsBacklog: true } ? [new("backlog", "1")] : Array.Empty<KeyValuePair<string, string>>(),
         ]);
         if (ChannelIds.IsValid(claim.Name))
         {

@@ -22,7 +22,7 @@ internal sealed class StreamClaim
 
     public bool Publishes { get; }
 
-    /// <summary>Whether a player first gets what no other one has received.</summary>
+    /// <summary>Whether a player first gets what no other one has received, or a publisher relies on that instead of waiting.</summary>
     public bool WantsBacklog { get; }
 
     /// <summary>Must not be logged before Live.Api has accepted it: in a mistyped URL it contains the key.</summary>

@@ -39,6 +39,27 @@ public sealed class SeveralIngestsTests(LiveFixture live) : IClassFixture<LiveFi
     }
 
     [Fact]
+    public async Task A_broadcaster_that_leaves_while_it_waits_is_not_counted_and_one_that_cannot_wait_is_kept_for_the_worker()
+    {
+        var id = await AwaitedAsync();
+        var push = $"{id}?key={await live.Host.KeyAsync(id)}";
+        await using var ingest = await StartAsync(live.Host);
+        using (await ingest.RequestAsync("publish", push))
+        {
+            await AssignedAsync(id, ingest);
+        }
+
+        const string HasLeft = "select publishers = 0 from live_sessions where stream_id = $1";
+        await Poll.UntilAsync(() => live.Store.ScalarAsync<bool>(HasLeft, id), IngestHost.Within, "its departure");
+
+        using var bridge = await ingest.PublishAsync($"{push}&backlog=1").WaitAsync(TimeSpan.FromSeconds(9), Ct); // others wait for 10 s
+        await bridge.SendAsync(Messages.Video(0), Messages.Command("deleteStream"));
+        await bridge.PingAsync();
+        using var worker = await ingest.PlayAsync($"{id}?key={live.Host.Get<PlayKeys>().KeyOf(id)}&backlog=1");
+        Messages.AssertSame([Messages.Video(0)], await worker.ExpectAsync("NetStream.Play.UnpublishNotify"));
+    }
+
+    [Fact]
     public async Task A_silent_ingest_loses_the_stream_and_its_late_reports_change_nothing()
     {
         var (id, presence) = (await AwaitedAsync(), live.Host.Get<IngestPresence>());

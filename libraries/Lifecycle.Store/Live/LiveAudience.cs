@@ -96,7 +96,7 @@ public sealed class LiveAudience(LifecycleDatabase database)
             select coalesce(c.id, s.id), coalesce(c.title, s.title), s.live_at, {Viewers}
             from streams s join live_sessions l on l.stream_id = s.id left join channels c on c.id = s.channel_id
             where s.status = 'LIVE' and s.metadata ->> 'visibility' = 'public' and s.playback_at is not null and s.entitlement is null
-                and l.input_at > {Recently}
+                and l.generation > 0 and l.input_at > {Recently}
             order by s.live_at desc limit 24
             """,
             [],

@@ -48,7 +48,11 @@ public sealed record LiveRoom(int LiveSlots, int FreeSlots, TimeSpan After)
 /// <param name="Unfed">How long the stream has been READY or LIVE without any media, or <see langword="null"/> if it has not.</param>
 /// <param name="Ingest">See <see cref="ClaimedSession.Ingest"/>.</param>
 /// <param name="IsAtIngest">Whether the newest connection of a worker has reached that ingest.</param>
-public sealed record SessionHeartbeat(StreamStatus Status, TimeSpan? Away, TimeSpan? Age, TimeSpan? Unfed, string Ingest, bool IsAtIngest);
+public sealed record SessionHeartbeat(StreamStatus Status, TimeSpan? Away, TimeSpan? Age, TimeSpan? Unfed, string Ingest, bool IsAtIngest)
+{
+    /// <summary>Whether the ingest had a broadcaster, and has none now.</summary>
+    public bool HasPublisherLeft { get; init; }
+}
 
 /// <summary>Claims, renews and ends live sessions. Locks the stream before the session.</summary>
 public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitions moves)
@@ -156,7 +160,8 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
             returning st.status, now() - s.input_at,
                 now() - (select program_date_time from live_segments g where g.stream_id = $1 order by sequence limit 1),
                 case when s.input_at is null and st.status in ('READY', 'LIVE') then now() - greatest(st.status_at, s.created_at) end,
-                s.publisher_ingest, s.player_ingest = s.publisher_ingest and s.players > 0
+                s.publisher_ingest, s.player_ingest = s.publisher_ingest and s.players > 0,
+                s.published_at is not null and s.publishers = 0
             """,
             [
                 session.StreamId,
@@ -172,7 +177,10 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
                 row.GetNullable<TimeSpan?>(3),
                 row.GetString(4),
                 row.GetBoolean(5)
-            ),
+            )
+            {
+                HasPublisherLeft = row.GetBoolean(6),
+            },
             ct
         );
 
@@ -251,7 +259,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
 
     /// <summary>
     /// Ends the broadcast and its session. The stream becomes COMPLETE, by way of LIVE if it never was. Does nothing if the orchestrator
-    /// has not announced READY yet, or if media has arrived in the meantime.
+    /// has not announced READY yet, if media has arrived in the meantime, or if a broadcaster has just returned and its media is to come.
     /// </summary>
     /// <param name="awayFor">How long the input must have been missing.</param>
     /// <returns><see langword="true"/> if the stream is over or the lease is lost.</returns>
@@ -265,7 +273,10 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
 
         if (
             !await transaction.Connection.ScalarAsync<bool>(
-                "select input_at <= now() - $2 from live_sessions where stream_id = $1",
+                """
+                select input_at <= now() - $2 and not ($2 > interval '0' and publishers > 0 and published_at > now() - interval '15 s')
+                from live_sessions where stream_id = $1
+                """,
                 [stream.Id, awayFor],
                 ct
             ) || !stream.IsReadyTold

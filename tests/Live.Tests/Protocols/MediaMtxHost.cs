@@ -69,11 +69,7 @@ internal sealed class MediaMtxHost : IAsyncDisposable
         );
 
     public async Task<OwnProcess> PushSrtAsync(string clip, string name, string key) =>
-        Pushes.Loop(
-            clip,
-            $"-f mpegts -connect_timeout 30000 srt://127.0.0.1:{Ports["SRT"]}?streamid=publish:live/{name}:key:{key}",
-            await Tool.WithSrtAsync()
-        );
+        Pushes.Loop(clip, $"-f mpegts srt://127.0.0.1:{Ports["SRT"]}?streamid=publish:live/{name}:key:{key}", await Tool.WithSrtAsync());
 
     public async Task<(int Status, string Text)> GetAsync(string port, string path, string password)
     {

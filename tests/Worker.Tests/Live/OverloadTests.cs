@@ -1,4 +1,9 @@
 using System.Diagnostics;
+using Lifecycle.Contracts;
+using Lifecycle.Contracts.Live;
+using Lifecycle.Store.Live;
+using Microsoft.Extensions.Options;
+using VideoPlatform.Data;
 using VideoPlatform.Media.Live.Flv;
 
 namespace Worker.Tests.Live;
@@ -19,6 +24,36 @@ public sealed class OverloadTests(Servers servers) : LiveTest(servers)
         await Store.ReadyAsync(id, Timely.Within(60));
         await AssertRecordedAsync(id, tags);
         Assert.Equal(3 * 25, await LiveFiles.DecodeAsync(await Store.JoinAsync(id, 1, "280p")));
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task A_broadcast_that_its_owner_ends_keeps_what_the_worker_had_not_read()
+    {
+        var id = await Store.ProvisionAsync(Ingest.UrlOf("any"));
+        await using var worker = WorkerProcess.Start(
+            Store,
+            ("Streams:IngestUrl", Ingest.UrlOf("")),
+            ("Streams:PlaySecret", "a secret for tests, as long as it has to be")
+        );
+        await Ingest.UntilPlayedAsync(Patience);
+        IngestPresence presence = new(Store.Database);
+        await presence.AddPlayerAsync(id, "", Ct);
+        await presence.TryAddPublisherAsync(id, "", Ct);
+        var tags = await TagsAsync(5);
+        await Ingest.PushAsync(id, tags.Select(tag => (tag.Milliseconds, tag)));
+        await Store.ReadyAsync(id, Patience);
+
+        await Signals.SendAsync("STOP", worker.Pid);
+        await Ingest.PushAsync(id, tags.Select(tag => (0u, tag)));
+        await Ingest.PushAsync(id, tags.Select(tag => (0u, tag)));
+        await presence.RemovePublisherAsync(id, "", Ct);
+        StreamUpdates updates = new(Store.Database, new(Options.Create(new StreamOptions())), Store.Get<FaultPoints>());
+        await updates.UpdateAsync(id, StreamStatus.Live, null, _ => true, Ct);
+        Assert.Equal(TransitionOutcome.Moved, (await updates.UpdateAsync(id, StreamStatus.Complete, null, _ => true, Ct)).Outcome);
+        await Signals.SendAsync("CONT", worker.Pid);
+
+        await AssertRecordedAsync(id, [.. tags, .. tags, .. tags]);
     }
 
     [Fact]
