@@ -23,7 +23,7 @@ async function poll(): Promise<void> {
   const address = new URL(screen.dataset.liveStatus ?? '', location.href);
   if (isPlaying) address.searchParams.set('viewer', viewer);
   const response = await fetch(address, { signal: AbortSignal.timeout(10_000) });
-  if (response.status === 404) location.reload(); // it was deleted, taken down or made private
+  if (response.status === 404) showUnavailable(video);
   if (!response.ok) return;
 
   const status: Status = await response.json();
@@ -36,6 +36,17 @@ async function poll(): Promise<void> {
   if (isSameStream && status.state === 'recorded' && isPlaying && video.readyState > 2) return; // a viewer who is behind sees the end
   if (await refresh()) announced = announcement;
   if (!video?.isConnected) video?.api?.destroy();
+}
+
+/** It was deleted, taken down or made private. Polling continues, because a channel can become public again. */
+function showUnavailable(video: { api?: Hls } | null): void {
+  if (screen.dataset.state === 'unavailable') return;
+  video?.api?.destroy();
+  const notice = Object.assign(document.createElement('div'), { className: 'waiting', role: 'status' });
+  notice.append(Object.assign(document.createElement('h2'), { textContent: t('This stream is unavailable') }));
+  screen.replaceChildren(notice);
+  screen.dataset.state = 'unavailable';
+  Object.assign(screen, { source: undefined }); // or a refresh would skip a page that is the same as before
 }
 
 async function follow(): Promise<void> {

@@ -51,6 +51,17 @@ public sealed class ChannelEmbedTests(Platform platform)
         );
         Assert.Empty(owner.Errors.Concat(fan.Errors));
 
+        await ChooseAsync("private");
+        await EmbedAsync("!video && text.includes('This stream is unavailable')");
+        await ChooseAsync("public");
+        await EmbedAsync($"video?.src.includes('{videos[1]}') && video.duration > 1 && !text.includes('This stream is unavailable')");
+
+        async Task ChooseAsync(string visibility)
+        {
+            await page.Locator("[name=visibility]").SelectOptionAsync(visibility);
+            await owner.PressAsync("Save");
+        }
+
         async Task WatchAsync(string id)
         {
             await EmbedAsync(
