@@ -36,8 +36,17 @@ public static class EdgeLayout
     /// </summary>
     public const long MaxObjectBytes = 128L << 20;
 
-    /// <summary>Lays out a catalogue's objects, except poster and storyboard: they are small, and no stream waits for them.</summary>
-    public static IReadOnlyList<EdgePlace> Of(Catalogue catalogue)
+    /// <summary>
+    /// Lays out a catalogue's objects, except poster and storyboard: they are small, and no stream waits for them. AV1 and HDR are left
+    /// out if they do not fit, so that optimising costs no video its copy.
+    /// </summary>
+    public static IReadOnlyList<EdgePlace> Of(Catalogue catalogue) =>
+        Place(catalogue) is var all && Fits(all) ? all : Place(catalogue with { Alternatives = null });
+
+    public static bool Fits(IReadOnlyList<EdgePlace> places) =>
+        places.Sum(place => (long)place.Count) <= MaxPieces && places.All(place => place.Object.Bytes <= MaxObjectBytes);
+
+    private static List<EdgePlace> Place(Catalogue catalogue)
     {
         List<EdgePlace> places = [];
         var next = 0;
@@ -49,7 +58,4 @@ public static class EdgeLayout
 
         return places;
     }
-
-    public static bool Fits(IReadOnlyList<EdgePlace> places) =>
-        places.Sum(place => (long)place.Count) <= MaxPieces && places.All(place => place.Object.Bytes <= MaxObjectBytes);
 }

@@ -89,7 +89,13 @@ public sealed class ServedVideo
         // All are served as video/mp4: the contract requires video/*, and players ignore it.
         ServedObject AddSegment(Track track, int? index, StoredObject stored)
         {
-            ServedObject segment = new(stored with { ContentType = "video/mp4" }, edge is null ? null : new(edge, firsts[stored.Key]));
+            ServedObject segment = new(
+                stored with
+                {
+                    ContentType = "video/mp4",
+                },
+                edge is not null && firsts.TryGetValue(stored.Key, out var first) ? new(edge, first) : null
+            );
             _segments.Add($"{new SegmentId(catalogue.Version, track.Name, index)}", segment);
             return segment;
         }

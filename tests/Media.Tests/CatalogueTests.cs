@@ -46,6 +46,15 @@ public sealed class CatalogueTests
     }
 
     [Theory]
+    [InlineData(2, 9)]
+    [InlineData(EdgeLayout.MaxPieces, 6)]
+    public void An_edge_copy_has_AV1_only_if_that_fits(int segments, int objects)
+    {
+        var catalogue = Part(Video("720p", 1280, segments: 2), Sound(segments: 2, lease: 2));
+        Assert.Equal(objects, EdgeLayout.Of(catalogue with { Alternatives = [Video("720p-av1", 1280, segments)] }).Count);
+    }
+
+    [Theory]
     [InlineData(EdgeLayout.MaxPieces - 1, 1, true)]
     [InlineData(EdgeLayout.MaxPieces, 1, false)]
     [InlineData(1, EdgeLayout.MaxObjectBytes, true)]

@@ -19,6 +19,9 @@ public enum EditOutcome
     /// <summary>An edit that takes precedence is unfinished.</summary>
     Busy,
     OutsideSource,
+
+    /// <summary>The served version is the optimised form of the requested one.</summary>
+    Optimized,
 }
 
 /// <summary>A version that is served, kept or being made.</summary>
@@ -167,6 +170,16 @@ public sealed class VersionStore(LifecycleDatabase database)
         if ((version is { } number ? await FindAsync(transaction, video, number, ct) : served) is not var (wanted, seconds))
         {
             return EditOutcome.UnknownVersion;
+        }
+
+        const string IsOptimized = "select exists (select from optimizations where video_id = $1 and version = $2)";
+        if (
+            (version ?? video.Version) != video.Version
+            && wanted == served.Content
+            && await transaction.Connection.ScalarAsync<bool>(IsOptimized, [videoId, video.Version], ct)
+        )
+        {
+            return EditOutcome.Optimized;
         }
 
         if (trim is var (start, end))

@@ -19,6 +19,9 @@ public static class EditingApi
                 "The video was uploaded to the chunk store, where it cannot change. Making it private removes it from there for good."
             ),
             EditOutcome.Busy => Problems.EditConflict.ToResult("A new file is being processed. Wait for its version, or cancel it."),
+            EditOutcome.Optimized => Problems.EditConflict.ToResult(
+                "The current version is the optimised form of the same file and trim, so there is nothing to restore."
+            ),
             EditOutcome.OutsideSource => Problems.InvalidField.ToResult(
                 $"start and end must leave at least {VersionStore.MinTrimmedSeconds} s of the file."
             ),

@@ -6,7 +6,10 @@ namespace VideoPlatform.Media.Optimizing;
 public sealed class FamilyEncoder(FfmpegRunner ffmpeg)
 {
     /// <summary>A larger AV1 rendition has a process to itself.</summary>
-    private const long MaxSharedPixels = 1280 * 720;
+    private const long MaxSharedAv1Pixels = 1280 * 720;
+
+    /// <summary>The same for H.264.</summary>
+    private const long MaxSharedPixels = 1920 * 1200;
 
     /// <inheritdoc cref="ChunkEncoder.EncodeAsync"/>
     public async Task<ChunkResult> EncodeAsync(MediaPlan plan, int chunkIndex, SourceFile source, string scratchDir, CancellationToken ct)
@@ -29,5 +32,6 @@ public sealed class FamilyEncoder(FfmpegRunner ffmpeg)
             .Select(pass => pass.Key.Family.Narrow(plan, pass));
 
     private static bool IsAlone(RenditionPlan rendition) =>
-        rendition.Encoding.Codec == RenditionFamily.Av1Encoder && (long)rendition.Width * rendition.Height > MaxSharedPixels;
+        (long)rendition.Width * rendition.Height
+        > (rendition.Encoding.Codec == RenditionFamily.Av1Encoder ? MaxSharedAv1Pixels : MaxSharedPixels);
 }

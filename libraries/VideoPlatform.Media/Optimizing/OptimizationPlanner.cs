@@ -13,6 +13,12 @@ public sealed class OptimizationPlanner(FfmpegRunner ffmpeg)
     /// <summary>Below this, the served frames show something else, such as another crop by an earlier release.</summary>
     private const double MinServedSsim = 0.7;
 
+    /// <summary>Below this, the cause can be grain, or frames that were processed otherwise.</summary>
+    private const double MinTrustedSsim = 0.95;
+
+    /// <summary>Of SSIM, between presets at one rate factor.</summary>
+    private const double MaxRecipeDifference = 0.02;
+
     /// <summary>SVT-AV1 reads seconds of video before it writes a frame.</summary>
     private const double StallSeconds = 900;
 
@@ -49,7 +55,8 @@ public sealed class OptimizationPlanner(FfmpegRunner ffmpeg)
         }
 
         var isHdr = plan.Video is { } video && RenditionFamily.RangeOf(video.Picture) is not null;
-        var chosen = await new LadderSearch(samples, rungs, catalogue).ChooseAsync(goal, scores, isHdr, ct);
+        var targets = await TargetsAsync(samples, rungs, scores, ct);
+        var chosen = await new LadderSearch(samples, rungs, catalogue).ChooseAsync(goal, targets, isHdr, ct);
         var (audio, loudness) = await new LoudnessPlanner(ffmpeg).PlanAsync(plan, served, goal.Lufs, scratchDir, ct);
         return plan with
         {
@@ -64,6 +71,31 @@ public sealed class OptimizationPlanner(FfmpegRunner ffmpeg)
                 loudness
             ),
         };
+    }
+
+    /// <summary>
+    /// An earlier release can have converted colours otherwise. That lowers the score of a sharp rendition, and would admit a blurred one
+    /// in its place. So a low score is raised to that of today's first version.
+    /// </summary>
+    private static async Task<Dictionary<string, SampleScore>> TargetsAsync(
+        SampleEncodes samples,
+        List<RenditionPlan> rungs,
+        Dictionary<string, SampleScore> served,
+        CancellationToken ct
+    )
+    {
+        var today = await samples.EncodedAsync(rungs.FindAll(rung => served[rung.Name].Ssim < MinTrustedSsim), ct);
+        return served.ToDictionary(
+            each => each.Key,
+            each =>
+                today.TryGetValue(each.Key, out var score) && score.Ssim > each.Value.Ssim + MaxRecipeDifference
+                    ? each.Value with
+                    {
+                        Ssim = score.Ssim,
+                    }
+                    : each.Value,
+            StringComparer.Ordinal
+        );
     }
 
     /// <summary>A change of size restarts the filters that compare frames.</summary>

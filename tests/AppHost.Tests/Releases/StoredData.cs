@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 using AppHost.Tests.Deployments;
 using Testing.Media;
 
@@ -67,6 +68,27 @@ internal sealed class StoredData
         Assert.NotEmpty(
             await Smoke.PlayChunksAsync(new(endpoints["smart-client"]), await owner.UploadChunksAsync(await Smoke.ClipAsync()))
         );
+    }
+
+    /// <summary>Changes what is played, so it comes last. Loudness makes sure that there is a new version.</summary>
+    public async Task OptimizeAsync(IReadOnlyDictionary<string, string> endpoints)
+    {
+        using PlatformAccount owner = new(new(endpoints["gateway"]), _apiKey);
+        var path = $"/api/v1/videos/{_video}/optimization";
+        await owner.PostAsync(path, new { normalize_loudness = true });
+        var ended = await Poll.UntilAsync(
+            () => owner.Http.GetFromJsonAsync<JsonElement>(path, Ct),
+            seen => seen.GetProperty("status").GetString() is not ("queued" or "processing"),
+            Smoke.Within,
+            "the optimised version"
+        );
+        Assert.Equal("optimized", ended.GetProperty("status").GetString());
+        Assert.All(ended.GetProperty("result").GetProperty("renditions").EnumerateArray(), each =>
+            Assert.InRange(each.GetProperty("ssim").GetDouble(), 0.9, 1)
+        );
+        Assert.NotEmpty(ended.GetProperty("result").GetProperty("renditions").EnumerateArray());
+        var video = await HlsVideo.OpenAsync(new(owner.Http.BaseAddress!, _manifests[0]));
+        await Tool.CheckedAsync("ffmpeg", ["-v", "error", "-xerror", .. video.Input, "-map", "0", "-f", "null", "-"]);
     }
 
     private static async Task<(string Name, string Value)> LogInAsync(HttpClient http) =>

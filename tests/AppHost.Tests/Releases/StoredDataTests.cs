@@ -44,6 +44,7 @@ public sealed class StoredDataTests : IDisposable
         await RunAsync(CurrentTool, moved, state, "verify", Backups);
         await RunAsync(CurrentTool, moved, state, "restore", Backups);
         await data.CheckAsync(endpoints);
+        await data.OptimizeAsync(endpoints);
         await RunAsync(CurrentTool, moved, state, "verify", "--content");
     }
 

@@ -44,6 +44,8 @@ public sealed class EncodedOptimizationTests(Studio studio) : IClassFixture<Stud
         Assert.True(await HasRunAsync("LeaseExpired"));
         var saved = (await studio.CallAsync(video, "GET /optimization", 200)).GetProperty("saved_bytes").GetInt64();
 
+        await studio.CallAsync(video, "POST /versions/1/restore", 409);
+
         // The audio still has the first version's objects.
         await studio.CallAsync(video, "DELETE /versions/1", 200);
         Assert.Equal("v1 v2 source", await studio.SweepAsync(video));

@@ -41,6 +41,20 @@ public sealed class OptimizationTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task Served_frames_with_other_colours_do_not_lower_the_quality()
+    {
+        const string Format = $"{Clips.H264} -pix_fmt yuv420p";
+        var (job, _) = await _plain.Value;
+        var other = await JobAsync(await Clips.MakeAsync("mp4", Format, $"{Moving},lutyuv=y=val*0.5+80", Clips.Tones(2, 440)), _first);
+        var plan = await (other with { Source = job.Source }).PlanAsync(Optimizer.NewLog(), Sources.NewFolder("optimized"));
+        var (_, first, planned, _) = plan.Optimization!;
+        Assert.InRange(first["96p"], 0.7, 0.95);
+        Assert.All(planned.Values, ssim => Assert.InRange(ssim, 0.975, 1));
+        Assert.NotEmpty(planned);
+    }
+
+    [Fact]
     public async Task What_is_larger_over_its_whole_length_is_left_out_whatever_the_samples_said()
     {
         var (job, video) = await _plain.Value;
