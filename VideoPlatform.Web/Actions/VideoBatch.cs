@@ -15,13 +15,14 @@ internal static class VideoBatch
     /// <param name="action">delete, restore, or the new visibility.</param>
     private static async Task<IResult> ChangeAsync(HttpContext context, PlatformApi api, [FromForm] Guid[] ids, [FromForm] string action)
     {
-        List<BatchResult> results = [];
+        List<BatchOutcome> results = [];
         foreach (var some in ids.Distinct().Chunk(MaxIds))
         {
-            object body = action is "delete" or "restore"
-                ? new { ids = some, action }
-                : new { ids = some, set = new { visibility = action } };
-            results.AddRange((await api.SendAsync<BatchAnswer>(HttpMethod.Post, "/api/v1/videos/batch", body)).Results);
+            results.AddRange(
+                action is "delete" or "restore"
+                    ? await api.Client.ChangeVideosAsync(some, action: action, ct: context.RequestAborted)
+                    : await api.Client.ChangeVideosAsync(some, new(Visibility: action), ct: context.RequestAborted)
+            );
         }
 
         var refused = results.Where(result => result.Status >= StatusCodes.Status400BadRequest).ToList();
@@ -40,8 +41,4 @@ internal static class VideoBatch
             refused.Count == 0 ? done : $"{done} {context.Say("{0} refused: {1}", refused.Count, refused[0].Detail ?? "")}"
         );
     }
-
-    private sealed record BatchResult(int Status, string? Detail);
-
-    private sealed record BatchAnswer(IReadOnlyList<BatchResult> Results);
 }

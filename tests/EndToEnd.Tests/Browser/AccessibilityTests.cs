@@ -51,7 +51,7 @@ public sealed class AccessibilityTests(Platform platform)
         );
         await account.Http.PostAsJsonAsync($"/api/v1/videos/{video}/reports", new { reason = "Spam." }, Ct);
         await CheckAsync(admin.Page, "/admin/reports", "/admin/videos", "/admin/streams", "/admin/usage", "/admin/audit");
-        await CheckAsync(visitor.Page, "/usage", $"/watch/{video}/report");
+        await CheckAsync(visitor.Page, "/usage", $"/watch/{video}/report", "/webhooks");
 
         // Only now, because a stream without a broadcaster is soon given up.
         var channel = (await account.PostAsync("/api/v1/channels", new { title = "Sunday match" })).GetProperty("id");

@@ -112,11 +112,15 @@ public sealed class ToolTests(Servers servers)
     [Fact]
     public async Task A_stored_login_manages_a_video_and_each_failure_has_its_exit_code()
     {
+        const string ValidKeys = "select count(*) from api_keys";
         await using ToolPlatform platform = new(await servers.CreateStoreAsync(Ct));
         var api = await platform.StartApiAsync();
         await platform.RegisterAsync();
         platform.Key = "";
         await platform.RunAsync(0, "login", "--email", "owner@example.com");
+        var keys = await platform.Store.ScalarAsync<long>(ValidKeys);
+        await platform.RunAsync(0, "login", "--email", "owner@example.com");
+        Assert.Equal(keys, await platform.Store.ScalarAsync<long>(ValidKeys));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode($"{platform.Home}/videoplatform/login.json"));
 
         string[] upload = ["upload", await ClipAsync(), "--visibility", "public", "--tags", "a,b"];

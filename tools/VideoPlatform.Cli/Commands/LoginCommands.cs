@@ -18,7 +18,13 @@ internal static class LoginCommands
                 ? await CreateKeyAsync(call, url, name, ct)
                 : new(url, (await ReadSecretAsync("API key", ct)).Trim());
             var account = await call.Connect(login).GetAccountAsync(ct);
+            var earlier = SavedLogin.Read();
             login.Save();
+            if (earlier?.Url == url && earlier.ApiKey != login.ApiKey)
+            {
+                await RevokeAsync(call, earlier, ct);
+            }
+
             call.Print.Result(new { url, account.Email }, $"Logged in to {url} as {account.Email}.");
         });
     }
@@ -27,12 +33,7 @@ internal static class LoginCommands
         CommandCall.Define("logout", "Remove the stored key, and revoke it if 'vp login' has created it", [], async (call, ct) =>
         {
             var login = SavedLogin.Read();
-            if (login?.KeyId is { } id)
-            {
-                PlatformRequest revoke = new(HttpMethod.Delete, $"/api/v1/api-keys/{id}") { Accepts = HttpStatusCode.Unauthorized };
-                (await call.Connect(login).SendAsync(revoke, ct)).Dispose();
-            }
-
+            await RevokeAsync(call, login, ct);
             if (File.Exists(SavedLogin.FilePath))
             {
                 File.Delete(SavedLogin.FilePath);
@@ -40,6 +41,15 @@ internal static class LoginCommands
 
             call.Print.Result(new { login?.Url }, "Logged out.");
         });
+
+    private static async Task RevokeAsync(CommandCall call, SavedLogin? login, CancellationToken ct)
+    {
+        if (login?.KeyId is { } id)
+        {
+            PlatformRequest revoke = new(HttpMethod.Delete, $"/api/v1/api-keys/{id}") { Accepts = HttpStatusCode.Unauthorized };
+            (await call.Connect(login).SendAsync(revoke, ct)).Dispose();
+        }
+    }
 
     private static async Task<SavedLogin> CreateKeyAsync(CommandCall call, Uri url, string email, CancellationToken ct)
     {

@@ -71,7 +71,7 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
             versions = await client.TrimAsync(video.Id, trim.Start, trim.End, ct);
         }
 
-        if (versions[0].Job is { } job)
+        if (versions[0].Job is { Kind: not "optimize" } job)
         {
             await report.Print.WithProgressAsync($"Trimming {file.Filename}", _ => client.WaitForJobAsync(job.Id, ct));
         }
