@@ -18,6 +18,7 @@ internal sealed class StoredData
     private List<string> _played = [];
     private string _apiKey = "";
     private Guid _video;
+    private Guid _compressible;
     private Guid _chunked;
     private Guid? _private;
 
@@ -33,6 +34,11 @@ internal sealed class StoredData
         data._credentials.Add(await LogInAsync(http));
         data._video = await UploadAsync(owner);
         data._manifests.Add($"/stream/{data._video}/manifest");
+        var frames = "mandelbrot=s=160x96:r=12:maxiter=64,trim=duration=9,gblur=sigma=1";
+        data._compressible = await UploadAsync(
+            owner,
+            await Sources.ClipAsync("optimize", "mkv", frames, Sources.Sine(9), "-c:v ffv1 -c:a flac")
+        );
         data._chunked = await owner.UploadChunksAsync(await Smoke.ClipAsync());
         if (!isFirstRelease)
         {
@@ -70,11 +76,11 @@ internal sealed class StoredData
         );
     }
 
-    /// <summary>Changes what is played, so it comes last. Loudness makes sure that there is a new version.</summary>
+    /// <summary>Checks that a video of the release gets a smaller version that plays.</summary>
     public async Task OptimizeAsync(IReadOnlyDictionary<string, string> endpoints)
     {
         using PlatformAccount owner = new(new(endpoints["gateway"]), _apiKey);
-        var path = $"/api/v1/videos/{_video}/optimization";
+        var path = $"/api/v1/videos/{_compressible}/optimization";
         await owner.PostAsync(path, new { normalize_loudness = true });
         var ended = await Poll.UntilAsync(
             () => owner.Http.GetFromJsonAsync<JsonElement>(path, Ct),
@@ -82,21 +88,23 @@ internal sealed class StoredData
             Smoke.Within,
             "the optimised version"
         );
-        Assert.Equal("optimized", ended.GetProperty("status").GetString());
+        Assert.True(ended.GetProperty("status").GetString() == "optimized", $"{ended}");
         Assert.All(ended.GetProperty("result").GetProperty("renditions").EnumerateArray(), each =>
             Assert.InRange(each.GetProperty("ssim").GetDouble(), 0.9, 1)
         );
         Assert.NotEmpty(ended.GetProperty("result").GetProperty("renditions").EnumerateArray());
-        var video = await HlsVideo.OpenAsync(new(owner.Http.BaseAddress!, _manifests[0]));
+        var video = await HlsVideo.OpenAsync(new(owner.Http.BaseAddress!, $"/stream/{_compressible}/manifest"));
         await Tool.CheckedAsync("ffmpeg", ["-v", "error", "-xerror", .. video.Input, "-map", "0", "-f", "null", "-"]);
     }
 
     private static async Task<(string Name, string Value)> LogInAsync(HttpClient http) =>
         ("Authorization", $"Bearer {(await http.PostForJsonAsync("/api/v1/auth/login", _login)).GetProperty("token")}");
 
-    private static async Task<Guid> UploadAsync(PlatformAccount owner)
+    private static async Task<Guid> UploadAsync(PlatformAccount owner, string? path = null)
     {
-        var video = await owner.UploadAsync(new ByteArrayContent(await Smoke.ClipAsync()));
+        var video = await owner.UploadAsync(
+            new ByteArrayContent(await (path is null ? Smoke.ClipAsync() : File.ReadAllBytesAsync(path, Ct)))
+        );
         Assert.Equal(
             "READY",
             await Poll.UntilAsync(() => owner.StateAsync(video), state => state is "READY" or "FAILED", Smoke.Within, "its end")
