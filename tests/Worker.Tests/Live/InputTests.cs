@@ -103,7 +103,7 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
             "the backup's segments"
         );
         Assert.Null(await Store.SessionAsync(id, "input_error"));
-        Assert.InRange(worker.PeakMebibytes, 1, 500);
+        Assert.InRange(worker.PeakMebibytes, 1, 700); // the recorder's and the encoder's queues can hold 300 MiB
     }
 
     [Fact]
