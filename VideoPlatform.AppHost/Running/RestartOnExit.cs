@@ -110,7 +110,7 @@ internal sealed partial class RestartOnExit(
         }
 
         // Lines begin with their time. Aspire's own lines matter only if the program wrote none. Stack frames would hide the error.
-        string[] noise = [" [sys] ", " command 'start'.", "   at "];
+        string[] noise = [" [sys] ", " command 'start'.", " No custom certificate authorities ", "   at "];
         var own = lines.FindAll(line => !noise.Any(line.Contains));
         return string.Join(
             Environment.NewLine,
