@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lifecycle.Contracts.Captions;
 
 /// <summary>Where a track comes from. It never replaces a track of a later member.</summary>
@@ -18,6 +20,11 @@ public sealed record CaptionTrack(string Language, string Label)
 
     /// <summary>In lower case, because the gateway caches no other addresses.</summary>
     public string PlaylistName => $"captions-{Language.ToLowerInvariant()}";
+
+    /// <summary>Whether it also describes sounds, for the deaf and hard of hearing. Its tag or its label says so.</summary>
+    [JsonIgnore]
+    public bool IsSdh =>
+        Language.Split("-x-") is [_, "sdh" or "cc"] || Label.Split([' ', '(', ')', '[', ']', ',', '-']).Any(word => word is "SDH" or "CC");
 
     /// <summary>Names the track's only segment.</summary>
     public string SegmentOf(int version) => $"v{version}-{PlaylistName}.vtt";

@@ -6,10 +6,10 @@ public static class WebVtt
 {
     public const string ContentType = "text/vtt; charset=utf-8";
 
-    /// <summary>Writes no X-TIMESTAMP-MAP, which strict parsers reject. Segments begin at 0, the default of RFC 8216, 3.5.</summary>
-    public static string Write(IEnumerable<Cue> cues)
+    /// <param name="isForHls">Whether to add the X-TIMESTAMP-MAP that Apple requires, and that strict parsers of WebVTT reject.</param>
+    public static string Write(IEnumerable<Cue> cues, bool isForHls = false)
     {
-        StringBuilder text = new("WEBVTT\n\n");
+        StringBuilder text = new($"WEBVTT\n{(isForHls ? "X-TIMESTAMP-MAP=MPEGTS:0,LOCAL:00:00:00.000\n" : "")}\n");
         foreach (var cue in cues)
         {
             text.Append($"{TimeOf(cue.Start)} --> {TimeOf(cue.End)}{(cue.Settings.Length > 0 ? " " : "")}{cue.Settings}\n{cue.Text}\n\n");

@@ -9,6 +9,9 @@ public static class LowLatency
     /// <summary>The longest part of any track. Audio can have one frame more.</summary>
     public const double PartTargetSeconds = 0.36;
 
+    /// <summary>The shortest part that is neither independent nor the last of its segment: 85 % of the target.</summary>
+    public const double MinPartSeconds = 0.85 * PartTargetSeconds;
+
     /// <summary>The newest parts that can be requested: about 20 s, and three times what a playlist lists.</summary>
     public const int ServedParts = 64;
 }

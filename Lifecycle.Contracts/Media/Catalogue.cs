@@ -59,8 +59,8 @@ public enum Extent
 public sealed record StoredObject(string Key, long Bytes, string Sha256, string ContentType);
 
 /// <summary>One CMAF segment: a moof box and its mdat, which starts with a sync sample.</summary>
-/// <param name="Start">Decode time of the first sample (tfdt), in the track's timescale.</param>
-/// <param name="Duration">Sum of the sample durations, in the track's timescale.</param>
+/// <param name="Start">When it begins for a viewer, in the track's timescale.</param>
+/// <param name="Duration">Sum of the sample durations without <see cref="AudioRendition.Priming"/>, in the track's timescale.</param>
 /// <param name="Samples">Number of samples (video frames or audio access units).</param>
 /// <param name="KeyFrameBytes">Bytes up to the end of the first sample: the range in an I-frame playlist. 0 for audio.</param>
 public sealed record Segment(StoredObject Object, long Start, long Duration, int Samples, long KeyFrameBytes);
@@ -88,7 +88,7 @@ public abstract record Track
 
     public required IReadOnlyList<Segment> Segments { get; init; }
 
-    /// <summary>Returns the segment's duration in seconds, as stated in EXTINF.</summary>
+    /// <summary>Returns the segment's duration in seconds.</summary>
     public double SecondsOf(Segment segment) => (double)segment.Duration / Timescale;
 }
 
@@ -101,6 +101,9 @@ public sealed record VideoRendition : Track
 
     /// <summary>Frames per second, with at most 3 decimals. For a variable frame rate, the highest sustained rate.</summary>
     public required double FrameRate { get; init; }
+
+    /// <summary>Ticks that its edit list skips. <see langword="null"/> if an earlier release timed its samples, which WebKit cannot play.</summary>
+    public int? Delay { get; init; }
 
     /// <summary>PQ or HLG, or <see langword="null"/> for SDR.</summary>
     public string? VideoRange { get; init; }
@@ -118,6 +121,10 @@ public sealed record AudioRendition : Track
     public required int Channels { get; init; }
 
     public required bool IsDefault { get; init; }
+
+    /// <summary>Ticks of silence at the start of its first segment, which its edit list skips.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Priming { get; init; }
 }
 
 /// <summary>Preview images: one sprite and the WebVTT file that maps times to its tiles.</summary>

@@ -84,7 +84,7 @@ public sealed partial class WorkLoop(
         var free = slots.FreeForTasks;
         ClaimRoom room = new(free, slots.Total, transcoder.MaxConcurrent)
         {
-            Encoders = [.. fitness.Encoders, .. fitness.AudioEncoders],
+            Encoders = fitness.Capabilities,
             Extra = slots.AllowsExtra ? [.. _extra.Where(run => run.Value.IsCompleted).Select(run => run.Key)] : [],
         };
         if (free <= 0)

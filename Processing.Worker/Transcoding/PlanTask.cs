@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Store.Jobs;
+using Processing.Worker.Pool;
 using Processing.Worker.Tasks;
 
 namespace Processing.Worker.Transcoding;
@@ -60,7 +61,8 @@ public sealed class PlanTask(
         )
         {
             AudioOrdinals = [.. audio.Select(each => each.Ordinal)],
-            NeedsLaterWorker = plan.NeedsLaterWorker || audio.Count > 1,
+            NeedsLaterWorker = plan.Video is not null || audio.Count > 1,
+            Features = plan.Video is null ? [] : [WorkerFitness.EditLists],
             VideoEncoders = [.. plan.Video?.Renditions.Select(each => each.Encoding.Codec).Distinct() ?? []],
             AudioEncoders = [plan.Settings.AudioCodec],
         };

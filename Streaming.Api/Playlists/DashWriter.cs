@@ -78,7 +78,8 @@ public static class DashWriter
                 Is("bandwidth", 256),
                 Element("BaseURL", $"segment/{segment}{query}")
             );
-            yield return [Is("contentType", "text"), Is("mimeType", "text/vtt"), Choice(track.Language, track.Label, "subtitle"), file];
+            var choice = Choice(track.Language, track.Label, track.IsSdh ? "caption" : "subtitle");
+            yield return [Is("contentType", "text"), Is("mimeType", "text/vtt"), choice, file];
         }
     }
 

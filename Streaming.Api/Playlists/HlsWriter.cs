@@ -19,6 +19,10 @@ public static class HlsWriter
 
     private const string Independent = "#EXT-X-INDEPENDENT-SEGMENTS\n";
 
+    /// <summary>Apple's setting for closed captions finds a track by these.</summary>
+    private const string SdhCharacteristics =
+        "public.accessibility.transcribes-spoken-dialog,public.accessibility.describes-music-and-sound";
+
     /// <summary>Players start with the first variant. The best one up to this size starts quickly on an ordinary connection.</summary>
     private const int FirstVariantShortSide = 720;
 
@@ -86,7 +90,7 @@ public static class HlsWriter
         {
             // Subtitles on demand can have their own target duration (RFC 8216, 6.2.4).
             return $"{Header}#EXT-X-TARGETDURATION:{Math.Ceiling(subtitles.Seconds)}\n#EXT-X-MEDIA-SEQUENCE:0\n#EXT-X-PLAYLIST-TYPE:VOD\n"
-                + $"#EXTINF:{subtitles.Seconds:0.000000},\n../segment/{subtitles.Segment}{presentation.Query}\n#EXT-X-ENDLIST\n";
+                + $"#EXTINF:{subtitles.Seconds:0.000000},\n../segment/{subtitles.HlsSegment}{presentation.Query}\n#EXT-X-ENDLIST\n";
         }
 
         var iFrames = WithIFrames(presentation).FirstOrDefault(video => name == video.Name + TrackName.IFramesSuffix);
@@ -118,7 +122,8 @@ public static class HlsWriter
                 break;
             }
 
-            text.Append($"#EXTINF:{segment.Seconds:0.000000},\n");
+            // The durations must add up to each segment's decode time, or Shaka Player moves the segment by the difference.
+            text.Append($"#EXTINF:{segment.Seconds + (segment.Id.Index == 0 ? track.PrimingSeconds : 0):0.000000},\n");
             text.Append(iFrames is null ? "" : $"#EXT-X-BYTERANGE:{segment.KeyFrameBytes}@0\n");
             text.Append($"../segment/{segment.Id}{presentation.Query}\n");
         }
@@ -131,7 +136,7 @@ public static class HlsWriter
         // A discontinuity directly before the first segment is still listed, so it has not left the window.
         var left = first.Period - (first.FollowsDiscontinuity ? 1 : 0);
         var position = $"#EXT-X-TARGETDURATION:{presentation.TargetSeconds}\n#EXT-X-MEDIA-SEQUENCE:{first.Id.Index}\n";
-        position += left > 0 ? $"#EXT-X-DISCONTINUITY-SEQUENCE:{left}\n" : "";
+        position += presentation.Kind == PresentationKind.Live ? $"#EXT-X-DISCONTINUITY-SEQUENCE:{left}\n" : "";
         return presentation.Kind switch
         {
             // The shortest hold-back that is allowed.
@@ -157,7 +162,7 @@ public static class HlsWriter
     private static void AppendAudio(StringBuilder text, PresentedAudio audio, string address)
     {
         text.Append($"#EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID=\"audio\",NAME=\"{Quotable(audio.Label)}\"");
-        text.Append(audio.Language == "und" ? "" : $",LANGUAGE=\"{Quotable(audio.Language)}\"");
+        text.Append($",LANGUAGE=\"{Quotable(audio.Language)}\"");
         text.Append($",DEFAULT={(audio.IsDefault ? "YES" : "NO")},AUTOSELECT=YES,CHANNELS=\"{audio.Channels}\",URI=\"{address}\"\n");
     }
 
@@ -173,6 +178,7 @@ public static class HlsWriter
             }
 
             text.Append($"#EXT-X-MEDIA:TYPE=SUBTITLES,GROUP-ID=\"subtitles\",NAME=\"{name}\",LANGUAGE=\"{track.Language}\"");
+            text.Append(track.IsSdh ? $",CHARACTERISTICS=\"{SdhCharacteristics}\"" : "");
             text.Append($",DEFAULT=NO,AUTOSELECT=YES,URI=\"manifest/{presentation.Prefix}{track.PlaylistName}{presentation.Query}\"\n");
         }
     }

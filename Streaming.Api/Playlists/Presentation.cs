@@ -66,6 +66,7 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
                 Video = track is VideoRendition video ? new(video.Width, video.Height, video.FrameRate, video.VideoRange ?? sdr) : null,
                 Audio = track is AudioRendition audio ? new(audio.Label, audio.Language, audio.Channels, audio.IsDefault) : null,
                 Timescale = track.Timescale,
+                PrimingSeconds = track is AudioRendition { Priming: var priming } ? (double)priming / track.Timescale : 0,
                 Start = track.Segments is [var first, ..] ? first.Start : 0,
             };
 
@@ -93,13 +94,20 @@ public sealed record PresentedTrack(string Name, string Codecs, long Peak, long 
     /// <summary>The media time of its first segment, in ticks.</summary>
     public long Start { get; init; }
 
+    /// <summary>Silence that its first segment has before <see cref="Start"/>.</summary>
+    public double PrimingSeconds { get; init; }
+
     /// <summary>Whether it only continues for players that have chosen it earlier.</summary>
     public bool IsRetired { get; init; }
 }
 
 /// <param name="Segment">The id of its only segment, a WebVTT file.</param>
 /// <param name="Seconds">The duration of the video.</param>
-public sealed record PresentedSubtitles(CaptionTrack Track, string Segment, double Seconds);
+public sealed record PresentedSubtitles(CaptionTrack Track, string Segment, double Seconds)
+{
+    /// <summary>The id of the same file with the header of HLS.</summary>
+    public string HlsSegment => Path.ChangeExtension(Segment, "hls.vtt");
+}
 
 /// <param name="Range">SDR, PQ or HLG. <see langword="null"/> if the presentation has only SDR in one codec.</param>
 public sealed record PresentedVideo(int Width, int Height, double? FrameRate, string? Range = null);

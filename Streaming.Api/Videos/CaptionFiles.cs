@@ -19,7 +19,7 @@ public sealed class CaptionFiles(CaptionStore store, TimeProvider time)
     /// <returns><see langword="null"/> if the version has no such file.</returns>
     public async Task<ServedText?> FindAsync(Guid videoId, ServedVideo video, string segmentId, CancellationToken ct)
     {
-        if (video.Subtitles.FirstOrDefault(each => each.Segment == segmentId) is not { } subtitles)
+        if (video.Subtitles.FirstOrDefault(each => each.Segment == segmentId || each.HlsSegment == segmentId) is not { } subtitles)
         {
             return null;
         }
@@ -35,7 +35,10 @@ public sealed class CaptionFiles(CaptionStore store, TimeProvider time)
             try
             {
                 var cues = (await store.FindAsync(videoId, subtitles.Track.Language, within.Token))?.Cues ?? [];
-                ServedText file = new(WebVtt.Write(cues.ShownIn(video.Range, subtitles.Seconds)), WebVtt.ContentType);
+                ServedText file = new(
+                    WebVtt.Write(cues.ShownIn(video.Range, subtitles.Seconds), segmentId == subtitles.HlsSegment),
+                    WebVtt.ContentType
+                );
                 _files.TryAdd(key, file, file.Weight + BytesPerEntry);
                 return file;
             }

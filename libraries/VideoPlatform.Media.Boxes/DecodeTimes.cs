@@ -1,36 +1,23 @@
 namespace VideoPlatform.Media.Boxes;
 
 /// <summary>
-/// Assigns decode times to the samples of one closed group of pictures.
-/// <para>
-/// B-frames are decoded before they are shown, so decoding must run ahead of presentation. The usual solutions shift something: a constant
-/// delay starts video late against audio, players disagree on edit lists, and with negative composition offsets ffmpeg's demuxer shifts
-/// every timestamp by the largest offset seen.
-/// </para>
-/// <para>
-/// Here nothing shifts. The first sample is decoded when it is shown. The next few follow at less than a frame's distance until decoding is
-/// far enough ahead. The last one lasts until the next segment starts. So tfdt is the presentation start, composition offsets are never
-/// negative, and the durations add up to the segment's.
-/// </para>
+/// Assigns decode times so that each sample lasts until the next one is shown (ADR 63). In MP4, a sample's duration is also the distance to
+/// the next decode time, and browsers take it for the time on screen.
 /// </summary>
 internal static class DecodeTimes
 {
-    /// <param name="presentation">Presentation times in decode order. All differ, and the earliest comes first.</param>
-    /// <param name="start">Decode time of the first sample, at most its presentation time.</param>
+    /// <param name="presentation">Presentation times in decode order.</param>
+    /// <param name="start">
+    /// Decode time of the first sample. If it is not far enough ahead for the B-frames, samples are shortened until it is, because ffmpeg
+    /// and GStreamer shift a whole track by its negative composition offsets.
+    /// </param>
+    /// <param name="others">When other samples are shown: the one that follows all of these, and any that lie between them.</param>
     /// <returns>Strictly increasing, each at most the sample's presentation time.</returns>
-    public static long[] Assign(ReadOnlySpan<long> presentation, long start)
+    public static long[] Assign(ReadOnlySpan<long> presentation, long start, params ReadOnlySpan<long> others)
     {
         var count = presentation.Length;
-        var sorted = presentation.ToArray();
-        Array.Sort(sorted);
-
-        // The number of samples by which decoding must run ahead of presentation. It is a count, not a time: a single long-lasting picture
-        // would otherwise move all decode times so far ahead that ffmpeg takes it for a discontinuity.
-        var lead = 0;
-        for (var i = 0; i < count; i++)
-        {
-            lead = Math.Max(lead, i - Array.BinarySearch(sorted, presentation[i]));
-        }
+        long[] shown = [.. presentation, .. others];
+        Array.Sort(shown);
 
         var latest = new long[count];
         for (var i = count - 1; i >= 0; i--)
@@ -38,21 +25,24 @@ internal static class DecodeTimes
             latest[i] = i == count - 1 ? presentation[i] : Math.Min(presentation[i], latest[i + 1] - 1);
         }
 
-        var ramp = Math.Max(1, lead);
-        while (ramp < count && sorted[ramp - lead] - start < ramp)
-        {
-            ramp++;
-        }
-
         var decode = new long[count];
-        for (var i = 0; i < count; i++)
+        decode[0] = start;
+        for (var i = 1; i < count; i++)
         {
-            var wanted =
-                i >= ramp ? sorted[i - lead]
-                : ramp == count ? start + i
-                : start + (i * (sorted[ramp - lead] - start) / ramp);
-            decode[i] = i == 0 ? start : Math.Max(decode[i - 1] + 1, Math.Min(wanted, latest[i]));
+            var duration = shown[Array.BinarySearch(shown, presentation[i - 1]) + 1] - presentation[i - 1];
+            decode[i] = Math.Max(decode[i - 1] + 1, Math.Min(decode[i - 1] + duration, latest[i]));
         }
         return decode;
+    }
+
+    /// <summary>Returns the largest gap or overlap in presentation order, also at both ends of the span that the samples must fill.</summary>
+    public static long Misfit(IEnumerable<RunEntry> samples, long start, long end)
+    {
+        var (misfit, reached) = (0L, start);
+        foreach (var (presentation, duration) in samples.Select(sample => (sample.Decode + sample.Composition, sample.Duration)).Order())
+        {
+            (misfit, reached) = (Math.Max(misfit, Math.Abs(presentation - reached)), presentation + duration);
+        }
+        return Math.Max(misfit, Math.Abs(end - reached));
     }
 }

@@ -23,7 +23,7 @@ internal static class ProgressiveHeader
             file.Write(Box.Write("ftyp", [.. "isom"u8, .. Box.Fields(512), .. "isomiso2mp41"u8]));
             Nest(file, "moov", () =>
             {
-                var duration = tracks.Max(track => Scaled(track, track.Start + track.Duration));
+                var duration = tracks.Max(track => Scaled(track, track.Start + track.ShownDuration));
                 var (times, matrix) = (Box.Fields(0, 0, 0, MovieTimescale, duration), Box.Fields(One, 0, 0, 0, One, 0, 0, 0, 1 << 30));
                 file.Write(
                     Box.Write(
@@ -52,16 +52,16 @@ internal static class ProgressiveHeader
     private static byte[] TrackHead(ProgressiveTrack track, uint id, bool isDefault)
     {
         var geometry = Box.Find(track.Init.Content, "moov/trak/tkhd").Body.Span[^44..];
-        var (delay, duration) = (Scaled(track, track.Start), Scaled(track, track.Duration));
+        var (delay, duration) = (Scaled(track, track.Start), Scaled(track, track.ShownDuration));
         var (alternateGroup, volume) = IsAudio(track) ? (1u, 1u << 24) : (0u, 0u);
         var head = Box.Write(
             "tkhd",
             [.. Box.Fields(InMovie | (isDefault ? Enabled : 0), 0, 0, id, 0, delay + duration, 0, 0, alternateGroup, volume), .. geometry]
         );
         // Without fragments, only an empty edit lets a track begin late.
-        return delay == 0
-            ? head
-            : [.. head, .. Box.Write("edts", Box.Write("elst", Box.Fields(0, 2, delay, uint.MaxValue, One, duration, 0, One)))];
+        uint[] empty = delay == 0 ? [] : [delay, uint.MaxValue, One];
+        var edits = Box.Fields([0, delay == 0 ? 1u : 2u, .. empty, duration, (uint)track.Init.Delay, One]);
+        return delay == 0 && track.Init.Delay == 0 ? head : [.. head, .. Box.Write("edts", Box.Write("elst", edits))];
     }
 
     /// <summary>Copies a box of the initialization segment, with the track's duration, name and samples.</summary>

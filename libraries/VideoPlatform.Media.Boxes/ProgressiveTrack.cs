@@ -12,12 +12,17 @@ internal sealed class ProgressiveTrack(TrackInit init, long start)
     private readonly List<uint> _syncs = [];
     private readonly List<uint> _chunks = [];
     private readonly List<long> _offsets = [];
+    private int _firstComposition;
 
     public TrackInit Init => init;
 
     public long Start => start;
 
+    /// <summary>The sum of the sample durations.</summary>
     public long Duration { get; private set; }
+
+    /// <summary>How long the track plays. Its edit list skips the priming frames of audio, but no frame of video.</summary>
+    public long ShownDuration => Duration - init.Delay + _firstComposition;
 
     /// <summary>The name in a player's menu.</summary>
     public string? Label { get; init; }
@@ -34,6 +39,7 @@ internal sealed class ProgressiveTrack(TrackInit init, long start)
     public (long Start, long Length) Add(ReadOnlyMemory<byte> head, long offset)
     {
         var entries = FragmentReader.Entries(head);
+        _firstComposition = _sizes.Count == 0 ? Math.Min(entries[0].Composition, init.Delay) : _firstComposition;
         foreach (var entry in entries)
         {
             Repeat(_durations, entry.Duration);

@@ -11,14 +11,12 @@ internal sealed record TrackInit(ReadOnlyMemory<byte> Content, int Timescale, ui
 
     public const int AudioEntryHeader = 28;
 
+    /// <summary>Ticks by which the times in its segments are later than those that a player shows. Its edit list says so.</summary>
+    public int Delay { get; private init; }
+
     public static TrackInit Parse(ReadOnlyMemory<byte> content)
     {
         var trak = Box.Find(content, "moov/trak").Body;
-        if (Box.TryFind(trak, "edts") is not null)
-        {
-            throw new InvalidDataException("The initialization segment has an edit list, which players interpret differently.");
-        }
-
         var mdhd = Box.Find(trak, "mdia/mdhd").Body.Span;
         var tkhd = Box.Find(trak, "tkhd").Body.Span;
         return new TrackInit(
@@ -26,8 +24,37 @@ internal sealed record TrackInit(ReadOnlyMemory<byte> Content, int Timescale, ui
             BinaryPrimitives.ReadInt32BigEndian(mdhd[(mdhd[0] == 1 ? 20 : 12)..]),
             BinaryPrimitives.ReadUInt32BigEndian(tkhd[(tkhd[0] == 1 ? 20 : 12)..]),
             CodecsOf(Box.Find(trak, "mdia/minf/stbl/stsd").Body[8..])
-        );
+        )
+        {
+            Delay = Box.TryFind(trak, "edts") is { } edits ? DelayOf(Box.Find(edits.Body, "elst").Body.Span) : 0,
+        };
     }
+
+    /// <summary>Adds the edit list that ffmpeg and Shaka Packager write: one edit without an end, which skips the delay.</summary>
+    public TrackInit Delayed(int ticks)
+    {
+        return ticks == 0 ? this : Parse(Rewrite(Content));
+
+        byte[] Rewrite(ReadOnlyMemory<byte> boxes) =>
+            [
+                .. Box.Enumerate(boxes)
+                    .SelectMany(box =>
+                        box.Type switch
+                        {
+                            "moov" or "trak" => Box.Write(box.Type, Rewrite(box.Body)),
+                            "tkhd" => [.. Box.Write(box.Type, box.Body.Span), .. Box.Write("edts", Box.Write("elst", EditList(ticks)))],
+                            _ => Box.Write(box.Type, box.Body.Span),
+                        }
+                    ),
+            ];
+    }
+
+    private static byte[] EditList(int delay) => Box.Fields(0, 1, 0, (uint)delay, 1 << 16);
+
+    private static int DelayOf(ReadOnlySpan<byte> elst) =>
+        elst.Length == 20 && BinaryPrimitives.ReadInt32BigEndian(elst[12..]) is >= 0 and var delay && elst.SequenceEqual(EditList(delay))
+            ? delay
+            : throw new InvalidDataException("The initialization segment has an edit list that does more than skip a delay.");
 
     private static string CodecsOf(ReadOnlyMemory<byte> entries)
     {

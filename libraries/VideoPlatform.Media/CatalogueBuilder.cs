@@ -49,6 +49,7 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
             Width = planned.Width,
             Height = planned.Height,
             FrameRate = plan.Video!.FrameRate,
+            Delay = plan.Video.Delay,
         };
 
     private AudioRendition Sound(AudioTrackPlan planned, TrackPart track) =>
@@ -65,6 +66,7 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
             Label = planned.Label,
             Channels = planned.Channels,
             IsDefault = planned.IsDefault,
+            Priming = planned.Priming,
         };
 
     private IReadOnlyList<Segment> Segments(TrackPart track) =>

@@ -11,6 +11,9 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
     private const double MaxTrackEndDifferenceSeconds = 0.1;
     private const double MaxGapSeconds = 0.001;
 
+    /// <summary>What browsers tolerate. Times that ffmpeg has rounded otherwise than the plan cause a tick or two.</summary>
+    private const long MaxMisfitTicks = VideoPlan.Timescale / 1000;
+
     /// <summary>Whether the decoder produced fewer frames than the container has, even when reading from further back.</summary>
     private bool IsDamaged => chunks.Any(IsDamagedChunk);
 
@@ -27,6 +30,7 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
         [
             Check("segments-continue", tracks, Continues),
             Check("no-gaps", tracks, Gaps),
+            Check("sample-timing", video, Timing),
             Check("start-with-key-frame", video, track =>
                 track.Segments.All(part => part.KeyFrameBytes > 0) ? null : "a segment starts without a key frame"
             ),
@@ -99,6 +103,15 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
             ? null
             : $"a gap of {Seconds(largest)} s, the source's largest is {Seconds(plan.Video.MaxFrameGap)} s";
     }
+
+    /// <summary>
+    /// Checks that each frame lasts until the next one is shown, also across segments. A plan of an earlier release has no delay for that,
+    /// and lost frames can need a longer one.
+    /// </summary>
+    private string? Timing(TrackPart track) =>
+        track.Segments.MaxBy(part => part.Misfit) is { Misfit: > MaxMisfitTicks } worst && plan.Video!.Delay is not null && !IsDamaged
+            ? $"a gap or overlap of {worst.Misfit} ticks in the segment at {Seconds(worst.Start)} s"
+            : null;
 
     private static string? SameBoundaries(TrackPart track, TrackPart first) =>
         track

@@ -1,6 +1,8 @@
 using System.Text.Json.Serialization;
 using Lifecycle.Contracts.Media;
+using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Optimizing;
+using VideoPlatform.Media.Planning;
 
 namespace VideoPlatform.Media;
 
@@ -71,8 +73,17 @@ public sealed record MediaPlan : IJsonOnDeserialized
 
     internal bool CopiesTop => Video?.Renditions is [{ IsCopied: true }, ..];
 
-    /// <summary>Release 09ba5978 ignores copies and tuning, so its chunks would not join those of later workers.</summary>
-    internal bool NeedsLaterWorker => CopiesTop || (Chunks.Count > 1 && Settings.Tuning is not null);
+    /// <summary>
+    /// Returns the plan with this delay. Audio gets the same, so that both stay together in players that ignore edit lists (ADR 63).
+    /// </summary>
+    internal MediaPlan WithDelay(int ticks) =>
+        this with
+        {
+            Video = Video! with { Delay = ticks },
+            Audio = Settings.PrimesAudio
+                ? [.. Audio.Select(each => each with { Priming = (int)AudioPart.SampleAt(ticks, each.SampleRate) })]
+                : Audio,
+        };
 
     /// <summary>Returns the plan that encodes the top rendition after all, in the same segments and chunks.</summary>
     internal MediaPlan WithoutCopy() =>
@@ -173,6 +184,15 @@ public sealed record VideoPlan
 
     /// <summary>Largest distance between two frames of the source, or from the last one to the end.</summary>
     public required long MaxFrameGap { get; init; }
+
+    /// <summary>
+    /// How far decoding runs ahead of presentation in every rendition. With 0 there are no B-frames. <see langword="null"/> in plans of
+    /// earlier releases, whose remaining chunks must be encoded like their finished ones.
+    /// </summary>
+    public int? Delay { get; init; }
+
+    /// <summary>Repeated frames lie at multiples of this. In plans of earlier releases they are one segment apart.</summary>
+    public int? RepeatTicks { get; init; }
 
     public required PictureFormat Picture { get; init; }
 
@@ -320,6 +340,12 @@ public sealed record SegmentPlan(long Start, long Cut, int Frames)
 {
     /// <summary>Whether the source has no frame at the segment's start. The previous frame is repeated there.</summary>
     public bool BeginsAgain { get; init; }
+
+    /// <summary>The cut before the source's frame that it then shows, unless that is the first one.</summary>
+    public long? RepeatedCut { get; init; }
+
+    /// <summary>The frames that fill gaps of the source, as <see cref="RepeatedFrames"/> packs them.</summary>
+    public string? Repeats { get; init; }
 }
 
 /// <summary>A chunk task: whole segments that are decoded once and encoded in several renditions.</summary>
@@ -378,6 +404,10 @@ public sealed record AudioTrackPlan(
     public int SourceChannels { get; init; }
 
     public ChannelMix Mix { get; init; }
+
+    /// <summary>Samples of silence before 0, which the edit list skips. They match <see cref="VideoPlan.Delay"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Priming { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public double GainDb { get; init; }

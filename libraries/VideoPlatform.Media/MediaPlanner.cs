@@ -143,7 +143,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             return plan;
         }
         source.AdmitCopies?.Invoke(2 * source.Bytes); // the tracks, and their segments
-        var copying = plan with { Video = plan.Video! with { Segments = segments }, Chunks = [] };
+        var copying = (plan with { Video = plan.Video! with { Segments = segments }, Chunks = [] }).WithDelay(cuts.DelayOf(plan.Video));
         var copied = await new StreamCopier(ffmpeg).CopyAsync(copying, index.Frames!, readPath, workDir, scratchDir, ct);
         return copied is null ? plan : copying with { Copied = copied };
     }
@@ -248,23 +248,26 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         // A matrix that only some frames carry restarts the filters, as a new size does.
         var restarts = picture.ChangesSize || (samples.Matrices.Count > 0 && probe.RawOf(stream).Side("displaymatrix") is null);
         var kept = settings.Trims ? frames.On(picture.Grid).Within(origin, soundEnd) : frames.On(picture.Grid);
-        var shown = kept.Shown(origin, soundEnd, restarts ? null : settings.SegmentSeconds);
+        var shown = kept.Shown(origin, soundEnd);
         var end = shown.End - origin;
         var rate = picture.Grid is { } grid ? Math.Round(VideoPlan.Timescale / grid.Step, 3) : Math.Min(frames.Rate(), FrameTimes.MaxRate);
+        // The filters that repeat frames would start over too. A single frame has no rate of its own to keep.
+        (shown, rate) = restarts ? (shown, rate) : RepeatedFrames.Fill(shown, frames.Count == 1 && end > VideoPlan.Timescale ? 1 : rate);
         var video = new VideoPlan
         {
             StreamIndex = stream.Index,
             FrameRate = rate,
             Frames = shown.Count,
             MaxFrameGap = shown.MaxGap,
+            RepeatTicks = RepeatedFrames.TicksOf(rate),
             Picture = picture,
             Renditions = LadderPlanner.Plan(picture.Width, picture.Height, rate, settings),
-            Segments = SegmentPlanner.Plan(shown, origin, settings.SegmentSeconds, settings.SegmentStarts),
+            Segments = SegmentPlanner.Plan(shown, origin, settings.SegmentSeconds, RepeatedFrames.TicksOf(rate), settings.SegmentStarts),
             EndTicks = end,
             Kept = settings.Trims ? new(kept.First, kept.Ticks[^1]) : null,
             Storyboard = StoryboardPlanner.Plan(VideoPlan.SecondsOf(end), picture, settings),
         };
-        return new TitlePlanner(source, plan with { Video = video }, shown).Plan();
+        return new TitlePlanner(source, (plan with { Video = video }).WithDelay(DecodeDelay.OfEncoded(video)), shown).Plan();
     }
 
     /// <summary>Returns the start of the first track, ignoring encoder priming.</summary>

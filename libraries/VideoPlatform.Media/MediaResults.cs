@@ -80,8 +80,8 @@ public sealed record TrackPart(string Name, string Codecs, int Timescale, MediaF
         };
 }
 
-/// <param name="Start">Decode time of the first sample (tfdt), in the track's timescale.</param>
-/// <param name="Duration">Sum of the sample durations.</param>
+/// <param name="Start">When it begins for a viewer, in the track's timescale.</param>
+/// <param name="Duration">Sum of the sample durations, without the audio's priming.</param>
 /// <param name="FirstPresented">Presentation time of the earliest sample.</param>
 /// <param name="MaxGap">Largest distance between two neighbours in presentation order, in the track's timescale.</param>
 /// <param name="KeyFrameBytes">Number of bytes up to the end of the first sample, which is a sync sample. 0 for audio.</param>
@@ -93,7 +93,12 @@ public sealed record SegmentPart(
     long FirstPresented,
     long MaxGap,
     long KeyFrameBytes
-);
+)
+{
+    /// <summary>The largest gap or overlap between its samples in presentation order, or with its neighbours, as it was written.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Misfit { get; init; }
+}
 
 public sealed record StoryboardResult(MediaFile Sprite, StoryboardPlan Layout);
 

@@ -89,6 +89,10 @@ public sealed record MediaSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool CopiesVideo { get; init; }
 
+    /// <summary>Whether audio gets the video's delay. Players need that, but ffmpeg does not when it muxes the tracks into a file.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool PrimesAudio { get; init; }
+
     /// <summary>AAC bit rate for two channels; one channel gets half.</summary>
     public int AudioKbps { get; init; } = 128;
 
@@ -126,6 +130,7 @@ public sealed record MediaSettings
             FitsLadder = true,
             DropsRungs = !namesRungs,
             CopiesVideo = true,
+            PrimesAudio = true,
         };
 }
 

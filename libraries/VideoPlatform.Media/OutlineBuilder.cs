@@ -65,7 +65,10 @@ public static class OutlineBuilder
             track.Name,
             "mp4a.40.2",
             (int)(track.Kbps * 1000 * PeakOfAverage),
-            Durations([.. starts.Select(start => AudioPart.SampleAt(start, rate)), (long)(plan.EndOf(track) * rate)], rate),
+            Durations(
+                [-track.Priming, .. starts.Skip(1).Select(start => AudioPart.SampleAt(start, rate)), (long)(plan.EndOf(track) * rate)],
+                rate
+            ),
             [.. starts.Select((_, segment) => tasks.Last(task => task.Part.FirstSegment <= segment).Ordinal)]
         )
         {

@@ -30,7 +30,7 @@ internal static class SourceComparer
         foreach (var (planned, track) in plan.Audio.Zip(catalogue.Audio))
         {
             // A decoder plays every packet, whatever its timestamp says.
-            var decoded = track.Segments.Sum(segment => segment.Samples) * AacFrameSamples / track.Timescale;
+            var decoded = ((track.Segments.Sum(segment => segment.Samples) * AacFrameSamples) - track.Priming) / track.Timescale;
             Compare($"length of {track.Name}", WarningCodes.AudioLength, plan.EndOf(planned), decoded, AudioToleranceSeconds, " s");
         }
         if (plan.Account?.Aspect is { } aspect && catalogue.Video is [var best, ..])

@@ -112,9 +112,18 @@ public sealed class FfmpegVersionTests
     [Fact]
     public async Task The_initialization_segment_is_the_one_that_ffmpeg_5_1_writes() =>
         Assert.Equal(
-            "0de3709fa8776e457f2ac5876d7c602f155b837ed62e2981350461b7ec42970e",
+            "06966e973ab7b07719ac2fcc688b485ce5a0c2450c27278b092338a0af5c2c4b",
             (await Pipeline.OfAsync("29.97")).Catalogue.Video[0].Init.Sha256
         );
+
+    [Fact]
+    public async Task A_plan_of_an_earlier_release_keeps_the_initialization_segment_of_its_finished_chunks()
+    {
+        var (source, plan) = (await Sources.GetAsync("29.97"), (await Pipeline.OfAsync("29.97")).Plan);
+        plan = plan with { Video = plan.Video! with { Delay = null, RepeatTicks = null } };
+        var chunk = await new ChunkEncoder(Pipeline.Ffmpeg).EncodeAsync(plan, 2, new(source), Sources.NewFolder("chunk"), null, Ct);
+        Assert.Equal("0de3709fa8776e457f2ac5876d7c602f155b837ed62e2981350461b7ec42970e", chunk.Renditions[0].Init.Sha256);
+    }
 
     [Fact]
     public async Task Chunks_with_different_codec_parameters_are_not_joined()

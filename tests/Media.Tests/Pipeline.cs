@@ -13,7 +13,12 @@ internal static class Pipeline
 {
     /// <summary>Small and fast, so that many sources fit into the test time.</summary>
     public static MediaSettings Quick { get; } =
-        new() { Preset = "superfast", Ladder = [new(1080, 5000), new(720, 2800), new(180, 600), new(120, 330)] };
+        new()
+        {
+            Preset = "superfast",
+            PrimesAudio = true,
+            Ladder = [new(1080, 5000), new(720, 2800), new(180, 600), new(120, 330)],
+        };
 
     public static FfmpegRunner Ffmpeg { get; } = new(TimeProvider.System, FfmpegPrograms.OnPath, NullLogger<FfmpegRunner>.Instance);
 

@@ -86,56 +86,11 @@ public sealed class PlanningTests
     public void Segments_cover_every_frame_once(double seconds, int count)
     {
         var frames = Frames(29.97, seconds);
-        var segments = SegmentPlanner.Plan(frames, 0, 6);
+        var segments = SegmentPlanner.Plan(frames, 0, 6, 3003);
         Assert.Equal(count, segments.Count);
         Assert.Equal(frames.Count, segments.Sum(segment => segment.Frames));
         Assert.All(segments, segment => Assert.Contains(segment.Start, frames.Ticks));
         Assert.All(segments.Skip(1), segment => Assert.InRange(segment.Cut, (segment.Start * 100 / 9) - 33_000, segment.Start * 100 / 9));
-    }
-
-    [Theory]
-    [InlineData("0,2,1", 0)]
-    [InlineData("0,4,2,1,3,8,6,5,7", 0)]
-    [InlineData("100,400,200,300", 100)]
-    [InlineData("0", 0)]
-    [InlineData("5,6", 0)]
-    public void Decode_times_rise_and_never_pass_presentation(string order, long start)
-    {
-        long[] shown = [.. order.Split(',').Select(frame => long.Parse(frame) * 3003)];
-        var decode = DecodeTimes.Assign(shown, start * 3003);
-        Assert.Equal(start * 3003, decode[0]);
-        for (var i = 0; i < shown.Length; i++)
-        {
-            Assert.True(decode[i] <= shown[i]);
-            Assert.True(i == 0 || decode[i] > decode[i - 1]);
-        }
-    }
-
-    /// <summary>The other pictures are still decoded only one or two pictures ahead.</summary>
-    [Fact]
-    public void A_picture_that_stands_for_long_does_not_move_the_decode_times_of_others()
-    {
-        long[] shown = [.. new long[] { 0, 3, 1, 2, 6, 4, 5, 2006, 7, 2005, 2009, 2007, 2008 }.Select(frame => frame * 3000)];
-        var decode = DecodeTimes.Assign(shown, 0);
-        var sorted = shown.Order().ToArray();
-        Assert.All(Enumerable.Range(4, shown.Length - 4), i => Assert.Contains(decode[i], sorted[(i - 2)..(i + 1)]));
-    }
-
-    [Fact]
-    public void Random_orders_keep_decode_times_valid()
-    {
-        var random = new Random(7);
-        for (var round = 0; round < 500; round++)
-        {
-            var times = new List<long> { 0 };
-            for (var i = 0; i < 40; i++)
-            {
-                times.Add(times[^1] + random.Next(100, 400_000));
-            }
-            long[] shown = [times[0], .. times.Skip(1).Chunk(4).SelectMany(group => group.Take(group.Length - 1).Prepend(group[^1]))];
-            var decode = DecodeTimes.Assign(shown, 0);
-            Assert.All(Enumerable.Range(0, shown.Length), i => Assert.True(decode[i] <= shown[i] && (i == 0 || decode[i] > decode[i - 1])));
-        }
     }
 
     [Theory]

@@ -9,11 +9,23 @@ public sealed class PlaylistRuleTests
 
     private const string Master =
         "#EXTM3U\n#EXT-X-VERSION:7\n#EXT-X-INDEPENDENT-SEGMENTS\n#EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID=\"a\",NAME=\"One\",DEFAULT=YES,"
-        + "AUTOSELECT=YES,CHANNELS=\"2\",URI=\"1\"\n#EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID=\"a\",NAME=\"Two\",CHANNELS=\"1\",URI=\"2\"\n"
+        + "LANGUAGE=\"und\",AUTOSELECT=YES,CHANNELS=\"2\",URI=\"1\"\n"
+        + "#EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID=\"a\",NAME=\"Two\",LANGUAGE=\"de\",CHANNELS=\"1\",URI=\"2\"\n"
+        + "#EXT-X-MEDIA:TYPE=SUBTITLES,GROUP-ID=\"s\",NAME=\"English\",LANGUAGE=\"en\",URI=\"3\"\n"
         + "#EXT-X-STREAM-INF:BANDWIDTH=20,AVERAGE-BANDWIDTH=10,CODECS=\"avc1.64001f,mp4a.40.2\",RESOLUTION=640x360,FRAME-RATE=25.000,"
         + "AUDIO=\"a\"\nv\n#EXT-X-I-FRAME-STREAM-INF:BANDWIDTH=5,URI=\"i\"\n";
 
+    private const string Live =
+        "#EXTM3U\n#EXT-X-VERSION:7\n#EXT-X-INDEPENDENT-SEGMENTS\n#EXT-X-TARGETDURATION:2\n#EXT-X-DISCONTINUITY-SEQUENCE:0\n"
+        + "#EXT-X-PART-INF:PART-TARGET=0.360\n#EXT-X-PART:DURATION=0.1,URI=\"1\",INDEPENDENT=YES\n#EXT-X-PART:DURATION=0.32,URI=\"2\"\n"
+        + "#EXT-X-PART:DURATION=0.2,URI=\"3\"\n#EXTINF:0.62,\na.m4s\n";
+
     [Theory]
+    [InlineData(Live, "0.32,", "0.30,", "4.4.4.9")]
+    [InlineData(Live, "0.2,", "0.37,", "4.4.4.9")]
+    [InlineData(Live, "#EXT-X-DISCONTINUITY-SEQUENCE:0\n", "", "Apple, 8.17")]
+    [InlineData(Master, ",LANGUAGE=\"de\"", "", "Apple, 8.10")]
+    [InlineData(Master, "English", "English (SDH)", "Apple, 4.5")]
     [InlineData(Media, "#EXTM3U\n", "", "4.1")]
     [InlineData(Media, "a.m4s", "a b.m4s", "4.1")]
     [InlineData(Media, "#EXT-X-ENDLIST", "#EXT-X-STREAM-INF:BANDWIDTH=1\nv", "4.1")]

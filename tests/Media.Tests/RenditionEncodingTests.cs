@@ -26,16 +26,6 @@ public sealed class RenditionEncodingTests
     }
 
     [Fact]
-    public async Task A_new_plan_tells_a_worker_of_the_previous_release_what_its_own_plan_would()
-    {
-        var plan = await Pipeline.PlanAsync(await ClipAsync(), new() { VideoCodec = "libx265" });
-        var written = JsonSerializer.SerializeToNode(plan, MediaEngineJson.Default.MediaPlan)!;
-        var released = JsonNode.Parse(await StoredAsync("09ba5978", "libx265"))!;
-        Assert.True(written["video"]!["renditions"]![0]!.AsObject().Remove("encoding"));
-        Assert.All(["settings", "video", "chunks"], part => Assert.Equal(released[part]!.ToJsonString(), written[part]!.ToJsonString()));
-    }
-
-    [Fact]
     public async Task A_last_segment_that_a_release_planned_in_halves_is_encoded_whole()
     {
         var plan = Read(await StoredAsync("09ba5978", "libx264"));

@@ -70,7 +70,7 @@ public sealed class StreamCopyTests
         Assert.NotNull(plan.Copied);
         Assert.Empty(plan.Chunks);
         Assert.False(plan.NeedsAudioTask);
-        await CheckAsync(source, whole, chunks);
+        await CheckAsync(source, plan, whole, chunks);
 
         // The coded pictures are the source's own, and so is the sound after its encoder's priming.
         Assert.Equal(await HashesAsync(source, "v:0"), await HashesAsync(whole, "v:0"));
@@ -92,7 +92,7 @@ public sealed class StreamCopyTests
         var (plan, whole, chunks) = await CutAsync(source);
         Assert.Null(plan.Copied);
         Assert.NotEmpty(plan.Chunks);
-        await CheckAsync(source, whole, chunks);
+        await CheckAsync(source, plan, whole, chunks);
     }
 
     [Fact]
@@ -178,8 +178,9 @@ public sealed class StreamCopyTests
         return (plan, whole, cut);
     }
 
-    private static async Task CheckAsync(string source, string whole, IReadOnlyList<string> chunks)
+    private static async Task CheckAsync(string source, MediaPlan plan, string whole, IReadOnlyList<string> chunks)
     {
+        var delay = VideoPlan.SecondsOf(plan.Video!.Delay!.Value);
         var expected = await TimesAsync(source);
         var seconds = expected.Count * (expected[^1] - expected[0]) / (expected.Count - 1);
         Assert.Equal(Math.Max(1, (int)Math.Round((seconds / ChunkLimits.ChunkSeconds) + (1.0 / 3))), chunks.Count);
@@ -188,13 +189,13 @@ public sealed class StreamCopyTests
             Assert.InRange(new FileInfo(chunk).Length, 1, ChunkLimits.ChunkBytes);
             await Tool.CheckedAsync("ffmpeg", "-v", "error", "-xerror", "-i", chunk, "-f", "null", "-");
             var times = await TimesAsync(chunk);
-            Assert.InRange(times[0], (ChunkLimits.ChunkSeconds * i) - 1.001, (ChunkLimits.ChunkSeconds * i) + 1.001);
+            Assert.InRange(times[0] - delay, (ChunkLimits.ChunkSeconds * i) - 1.001, (ChunkLimits.ChunkSeconds * i) + 1.001);
         }
 
         await Tool.CheckedAsync("ffmpeg", "-v", "error", "-xerror", "-i", whole, "-f", "null", "-");
         var played = await TimesAsync(whole);
         Assert.Equal(expected.Count, played.Count);
-        Assert.All(expected.Zip(played), pair => Assert.Equal(pair.First - expected[0], pair.Second, 0.0015));
+        Assert.All(expected.Zip(played), pair => Assert.Equal(pair.First - expected[0], pair.Second - delay, 0.0015));
     }
 
     private static async Task<List<double>> TimesAsync(string path) =>

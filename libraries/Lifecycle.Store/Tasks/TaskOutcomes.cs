@@ -77,7 +77,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                     """
                     insert into tasks (id, job_id, video_id, kind, ordinal, state, weight, slots, priority, job_sequence, owner, encoders)
                     select id, $1, $2, kind, ordinal, state, weight, slots, $3, $4, (select owner from tasks where id = $11),
-                        case kind when 'chunk' then $12 when 'audio' then $13 else '{}' end
+                        case kind when 'chunk' then $12 when 'audio' then $13 else '{}' end || $14
                     from unnest($5, $6, $7, $8, $9, $10) as task (id, kind, ordinal, state, weight, slots)
                     """,
                     [
@@ -94,6 +94,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                         task.TaskId,
                         work.VideoEncoders.ToArray(),
                         work.AudioEncoders.ToArray(),
+                        work.Features.ToArray(),
                     ],
                     ct
                 );

@@ -41,7 +41,14 @@ internal static class CopiedRendition
             segments.Add(await VideoSegmenter.WriteAsync(plan, index, rendition, init, samples, scratchDir, ct));
             ticks.AddRange([segments[^1].FirstPresented, .. samples.Skip(1).Select(sample => sample.Presentation).Order()]);
         }
-        var initFile = await VideoSegmenter.WriteInitAsync(chunk, rendition, VideoInit.Clean(init.Content, isCopy: true), scratchDir, ct);
+        var initFile = await VideoSegmenter.WriteInitAsync(
+            plan,
+            chunk,
+            rendition,
+            VideoInit.Clean(init.Content, isCopy: true),
+            scratchDir,
+            ct
+        );
         return (new(rendition.Name, init.Codecs, init.Timescale, initFile, segments) { IsCopied = true }, ticks);
     }
 

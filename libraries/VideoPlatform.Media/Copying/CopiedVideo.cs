@@ -30,7 +30,7 @@ internal static class CopiedVideo
         }
 
         var rendition = plan.Video!.Renditions[0];
-        var initFile = await MediaFile.WriteAsync(scratchDir, $"video/{rendition.Name}/init.mp4", init.Content, "video/mp4", ct);
+        var initFile = await VideoSegmenter.WriteInitAsync(plan, chunk: null, rendition, init.Content, scratchDir, ct);
         var segments = new List<SegmentPart>();
         var firstFrame = 0;
         foreach (var (i, segment) in plan.Video.Segments.Index())

@@ -4,8 +4,8 @@ using VideoPlatform.Media.Boxes;
 namespace VideoPlatform.Media.Encoders;
 
 /// <summary>
-/// Cuts an audio track that ffmpeg wrote into segments with output times. The encoder's priming frame, which comes before 0, is left out,
-/// so the sound keeps its position without an edit list. The cuts are at the AAC frames nearest to the picture's cuts.
+/// Cuts an audio track that ffmpeg wrote into segments with output times. The encoder's priming frame, which comes before 0, is replaced by
+/// the plan's <see cref="AudioTrackPlan.Priming"/>. The cuts are at the AAC frames nearest to the picture's cuts.
 /// </summary>
 internal static class AudioSegmenter
 {
@@ -35,7 +35,7 @@ internal static class AudioSegmenter
             yield break;
         }
         var reader = new FragmentReader(file);
-        var init = await reader.ReadInitAsync(ct);
+        var init = (await reader.ReadInitAsync(ct)).Delayed(track.Priming);
         var initFile = await MediaFile.WriteAsync(scratchDir, $"audio/{track.Name}/init.mp4", init.Content, "video/mp4", ct);
         var written = range.FirstSegment;
         var pending = new List<Sample>();
@@ -78,22 +78,31 @@ internal static class AudioSegmenter
 
         async Task<TrackPart> WriteAsync(long end)
         {
-            var decode = pending.Select(sample => sample.Presentation).ToArray();
-            var (content, _) = SegmentWriter.Write(init.TrackId, (uint)written + 1, pending, decode, end);
+            var start = pending[0].Presentation;
+            var samples = (written == 0 ? Silence(track, start) : [])
+                .Concat(pending)
+                .Select(sample => sample with { Presentation = sample.Presentation + track.Priming })
+                .ToList();
+            long[] decode = [.. samples.Select(sample => sample.Presentation)];
+            var (content, _) = SegmentWriter.Write(init.TrackId, (uint)written + 1, samples, decode, end + track.Priming);
             var segment = await MediaFile.WriteAsync(scratchDir, $"audio/{track.Name}/{written:D5}.m4s", content, "video/mp4", ct);
-            var part = new SegmentPart(
-                segment,
-                decode[0],
-                end - decode[0],
-                pending.Count,
-                decode[0],
-                VideoSegmenter.MaxGap(pending, end),
-                0
-            );
+            var part = new SegmentPart(segment, start, end - start, samples.Count, start, VideoSegmenter.MaxGap(pending, end), 0);
             written++;
             pending.Clear();
             return new TrackPart(track.Name, init.Codecs, init.Timescale, initFile, [part]);
         }
+    }
+
+    /// <summary>
+    /// Returns the priming frames before a time. Each is an AAC block without any band (ISO/IEC 14496-3, 4.4.2): all zeros, but for the
+    /// type of its channel element and the end marker.
+    /// </summary>
+    private static IEnumerable<Sample> Silence(AudioTrackPlan track, long end)
+    {
+        byte[] block = track.Channels == 1 ? [0, 0, 0, 0b111] : [0b0010_0000, 0, 0, 0, 0, 0, 0b1110];
+        return Enumerable
+            .Range(0, track.Priming / AudioPart.FrameSamples)
+            .Select(i => new Sample(end - track.Priming + (i * AudioPart.FrameSamples), AudioPart.FrameSamples, IsSync: true, block));
     }
 
     /// <summary>Returns the cut at which each segment begins, in ticks.</summary>
@@ -104,6 +113,7 @@ internal static class AudioSegmenter
     public static double MaxSeconds(MediaPlan plan, AudioTrackPlan track)
     {
         var times = Starts(plan, track).Append((long)(plan.EndOf(track) * VideoPlan.Timescale)).ToList();
+        times[0] -= (long)track.Priming * VideoPlan.Timescale / track.SampleRate;
         return VideoPlan.SecondsOf(times.Zip(times.Skip(1), (start, end) => end - start).Max()) + ToleranceSeconds;
     }
 

@@ -40,7 +40,7 @@ internal static class ChunkArguments
     )
     {
         var video = plan.Video!;
-        var profile = EncoderProfile.ForFile(plan.Settings) with { IsHalf = isHalf };
+        var profile = EncoderProfile.ForFile(plan.Settings) with { IsHalf = isHalf, Delay = video.Delay };
         return
         [
             .. FfmpegArguments.Quiet,

@@ -23,6 +23,9 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
     /// <summary>Whether a live rendition has the times and key frames of the input, which is passed through beside it.</summary>
     public bool FollowsSource { get; init; }
 
+    /// <inheritdoc cref="VideoPlan.Delay"/>
+    public int? Delay { get; init; }
+
     /// <summary>Whether x264 holds no frames back.</summary>
     public bool IsLowLatency { get; init; }
 
@@ -32,16 +35,16 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
     public static EncoderProfile ForLive(int segmentFrames) => new(Threads: 1, SegmentSeconds: 2, BufferSeconds: 0.5, segmentFrames);
 
     /// <returns>
-    /// The beginning of the RFC 6381 string; whether forced key frames are exact, without which each chunk has only one segment; and the
-    /// rate factor that gives about the quality of one of x264.
+    /// The beginning of the RFC 6381 string; whether forced key frames are exact, without which each chunk has only one segment; whether
+    /// frames are decoded out of order; and the rate factor that gives about the quality of one of x264.
     /// </returns>
-    public static (string Tag, bool ForcesKeyFrames, Func<double, double> CrfLike) Codec(string encoder) =>
+    public static (string Tag, bool ForcesKeyFrames, bool HasBFrames, Func<double, double> CrfLike) Codec(string encoder) =>
         encoder switch
         {
-            "libx264" => ("avc1", true, crf => crf),
-            "libx265" => ("hvc1", false, crf => crf + 4),
-            "libvpx-vp9" => ("vp09", false, _ => 33),
-            "libsvtav1" => ("av01", false, _ => 38),
+            "libx264" => ("avc1", true, true, crf => crf),
+            "libx265" => ("hvc1", false, true, crf => crf + 4),
+            "libvpx-vp9" => ("vp09", false, false, _ => 33),
+            "libsvtav1" => ("av01", false, false, _ => 38),
             _ => throw new ArgumentException($"The video encoder {encoder} is not supported.", nameof(encoder)),
         };
 
@@ -77,17 +80,21 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
         var bits = (long)(maxRate * BufferSeconds);
         var capped = $"{rate} -maxrate {maxRate} -bufsize {bits}{(IsHalf ? $" -rc_init_occupancy {bits / 2}" : "")} -forced-idr 1";
         var fps = $"fps={(int)Math.Round(frameRate * 1000)}/1000";
-        var lookahead = IsLowLatency ? "rc-lookahead=0:sync-lookahead=0:mbtree=0:sliced-threads=1:force-cfr=1" : "rc-lookahead=10";
+        var lookahead = IsLowLatency ? "rc-lookahead=0:sync-lookahead=0:mbtree=0:sliced-threads=1" : "rc-lookahead=10";
         var timing =
             LiveFrames is null ? fps
             : FollowsSource ? $"{fps}:{lookahead}"
             : lookahead;
+        // Without force-cfr, x264 declares its time base as the frame rate, and GStreamer gives each frame a duration of 11 µs.
+        var declared = Delay is null && LiveFrames is null ? "" : ":force-cfr=1";
+        var order = Delay == 0 ? ":bframes=0" : "";
         return codec switch
         {
             "libx264" => $"-preset {preset} -profile:v high -level:v {rendition.Level} {capped}"
-                + $" -x264-params open_gop=0:scenecut=0:{timing}{(rendition.Encoding.Tuning is { } tuning ? $":{tuning}" : "")}",
+                + $" -x264-params open_gop=0:scenecut=0:{timing}{declared}"
+                + $"{(rendition.Encoding.Tuning is { } tuning ? $":{tuning}" : "")}{order}",
             "libx265" => $"-preset {preset} -tag:v hvc1 {capped}"
-                + $" -x265-params log-level=error:open-gop=0:scenecut=0:info=0:pools={Threads}:frame-threads=1:{timing}",
+                + $" -x265-params log-level=error:open-gop=0:scenecut=0:info=0:pools={Threads}:frame-threads=1:{timing}{order}",
             // With a rate factor, VP9 takes the bit rate as a maximum.
             // A requested rate is constant: in its variable mode, libvpx 1.17 exceeds an average by 70%.
             "libvpx-vp9" => $"-deadline good -cpu-used {Math.Max(1, 8 - effort)} -row-mt 0 -auto-alt-ref 1 -lag-in-frames 16 {rate} "

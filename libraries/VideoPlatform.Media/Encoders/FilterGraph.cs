@@ -1,4 +1,5 @@
 using System.Text;
+using VideoPlatform.Media.Planning;
 
 namespace VideoPlatform.Media.Encoders;
 
@@ -13,6 +14,9 @@ internal static class FilterGraph
     public const string PosterLabel = "poster";
 
     private const int PosterShortSide = 720;
+
+    /// <summary>How far a frame's time can differ from the plan's, because both are converted from the source's time base.</summary>
+    private const int RoundingTicks = 2;
 
     public static string RenditionLabel(int index) => $"r{index}";
 
@@ -74,31 +78,35 @@ internal static class FilterGraph
     private static string Split(List<string> labels) =>
         $"{(labels.Count > 1 ? $",split={labels.Count}" : "")}[{string.Join("][", labels)}]";
 
-    /// <summary>
-    /// Repeats the previous frame where a segment has none at its start: overlays the frames on others that also have these times.
-    /// </summary>
+    /// <summary>Repeats frames where the plan says so: overlays the frames on others that also have these times.</summary>
     private static string ShowAgain(MediaPlan plan, ChunkPlan chunk, RenditionPlan rendition, int i)
     {
-        var again = plan.Video!.Segments.Skip(chunk.FirstSegment)
+        var video = plan.Video!;
+        var step = video.RepeatTicks ?? (int)Math.Round(plan.Settings.SegmentSeconds * VideoPlan.Timescale);
+        var again = video
+            .Segments.Skip(chunk.FirstSegment)
             .Take(chunk.SegmentCount)
-            .Where(segment => segment.BeginsAgain)
-            .Select(segment => segment.Start)
+            .SelectMany(each => RepeatedFrames.Of(each, step))
             .ToList();
         if (again.Count == 0)
         {
             return "";
         }
-        var length = (long)Math.Round(plan.Settings.SegmentSeconds * VideoPlan.Timescale); // the starts are multiples of it apart
-        var runs = again
-            .Where(start => !again.Contains(start - length))
-            .Zip(again.Where(start => !again.Contains(start + length)), (first, last) =>
-                $"between(pts,{first + OutputClock.ShiftTicks},{last + OutputClock.ShiftTicks})"
-            );
-        var black = Black(plan.Video, rendition, $"{VideoPlan.Timescale}/{length}", again[0], again[^1] + length);
-        return $",setsar=1,split[own{i}][shown{i}];{black},select='{string.Join('+', runs)}'[again{i}];"
+        var firsts = again.Where((time, at) => at == 0 || again[at - 1] != time - step);
+        var lasts = again.Where((time, at) => at == again.Count - 1 || again[at + 1] != time + step);
+        var black = Black(video, rendition, $"{VideoPlan.Timescale}/{step}", again[0], again[^1] + step);
+        return $",setsar=1,split[all{i}][shown{i}];{black},select='{IsWithin([.. firsts.Zip(lasts)])}'[again{i}];"
+            + $"[all{i}]trim=start_pts={video.Segments[chunk.FirstSegment].Start + OutputClock.ShiftTicks - RoundingTicks}[own{i}];"
             + $"[own{i}][again{i}]interleave,settb=1/{VideoPlan.Timescale}[times{i}];"
-            + $"[times{i}][shown{i}]{Overlay(plan.Video)}";
+            + $"[times{i}][shown{i}]{Overlay(video)}";
     }
+
+    /// <summary>Returns a binary search, because a sum of hundreds of terms is nested too deeply for ffmpeg.</summary>
+    private static string IsWithin((long First, long Last)[] runs) =>
+        runs is [var (first, last)]
+            ? $"between(pts,{first + OutputClock.ShiftTicks},{last + OutputClock.ShiftTicks})"
+            : $"if(lt(pts,{runs[runs.Length / 2].First + OutputClock.ShiftTicks}),"
+                + $"{IsWithin(runs[..(runs.Length / 2)])},{IsWithin(runs[(runs.Length / 2)..])})";
 
     /// <summary>Overlays the frames on black ones at the video's frame rate, so that there is a picture at every moment.</summary>
     private static string CoverHoles(VideoPlan video, ChunkPlan chunk, RenditionPlan rendition, int i)
@@ -150,19 +158,23 @@ internal static class FilterGraph
             // In ticks, because seconds would be rounded to the source's time base, which can be a whole frame.
             filters.Add($"settb=1/{VideoPlan.Timescale},trim=start_pts={kept.First}:end_pts={kept.Last + 1}");
         }
-        var next = chunk.FirstSegment + chunk.SegmentCount;
-        var start = chunk.FirstSegment == 0 || keepsEarlier ? "" : $"start={OutputClock.Seconds(video.Segments[chunk.FirstSegment].Cut)}:";
-        filters.Add($"trim={start}end={(next == video.Segments.Count ? sourceEnd : OutputClock.Seconds(video.Segments[next].Cut))}");
-        filters.Add($"settb=1/{VideoPlan.Timescale}");
-        var shifted = $"PTS{OutputClock.ShiftTicks - plan.OriginTicks:+0;-0}";
+
         // If the sound begins before the first frame, the first frame moves to the sound's start, as it does to the start of a trim.
         // It is recognized by its time, because a frame count would restart wherever pictures change their size.
         var first = (video.Segments[0].Cut * 9 / 100) + (VideoPlan.Timescale / 2);
-        if (chunk.FirstSegment == 0 && (first > plan.OriginTicks + 1 || video.Kept is not null))
+        if (first > plan.OriginTicks + 1 || video.Kept is not null)
         {
-            shifted = $"'if(lte(PTS,{first + 2}),{OutputClock.ShiftTicks},{shifted})'";
+            filters.Add($"settb=1/{VideoPlan.Timescale},setpts='if(lte(PTS,{first + RoundingTicks}),{plan.OriginTicks},PTS)'");
         }
-        filters.Add($"setpts={shifted}");
+
+        var (segment, next) = (video.Segments[chunk.FirstSegment], chunk.FirstSegment + chunk.SegmentCount);
+        var cut =
+            chunk.FirstSegment == 0 || keepsEarlier ? null
+            : segment.BeginsAgain ? segment.RepeatedCut
+            : segment.Cut;
+        var end = next == video.Segments.Count ? sourceEnd : OutputClock.Seconds(video.Segments[next].Cut);
+        filters.Add($"trim={(cut is null ? "" : $"start={OutputClock.Seconds(cut.Value)}:")}end={end}");
+        filters.Add($"settb=1/{VideoPlan.Timescale},setpts=PTS{OutputClock.ShiftTicks - plan.OriginTicks:+0;-0}");
         return string.Join(',', filters);
     }
 

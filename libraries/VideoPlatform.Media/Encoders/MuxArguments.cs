@@ -109,6 +109,9 @@ internal static class MuxArguments
     public static IReadOnlyList<string> Chunks(MediaPlan plan, double seconds, string names) =>
         [
             .. Copy(plan, [.. plan.Audio.Take(1)]),
+            // Without an edit list, both tracks begin late by the delay, because decode times cannot be negative.
+            "-output_ts_offset",
+            OutputClock.SecondsOfTicks(plan.Video?.Delay ?? 0),
             "-f",
             "segment",
             "-segment_times",

@@ -23,7 +23,7 @@ internal static class VideoSegmenter
         {
             throw new InvalidDataException($"The encoder's timescale is {init.Timescale}.");
         }
-        var initFile = await WriteInitAsync(chunk, rendition, VideoInit.Clean(init.Content), scratchDir, ct);
+        var initFile = await WriteInitAsync(plan, chunk, rendition, VideoInit.Clean(init.Content), scratchDir, ct);
 
         var segments = new List<SegmentPart>();
         for (var i = chunk.FirstSegment; i < chunk.FirstSegment + chunk.SegmentCount; i++)
@@ -51,12 +51,17 @@ internal static class VideoSegmenter
     }
 
     public static Task<MediaFile> WriteInitAsync(
-        ChunkPlan chunk,
+        MediaPlan plan,
+        ChunkPlan? chunk,
         RenditionPlan rendition,
-        byte[] content,
+        ReadOnlyMemory<byte> content,
         string scratchDir,
         CancellationToken ct
-    ) => MediaFile.WriteAsync(scratchDir, $"video/{rendition.Name}/init-{chunk.Index:D5}.mp4", content, "video/mp4", ct);
+    )
+    {
+        var name = $"video/{rendition.Name}/init{(chunk is null ? "" : $"-{chunk.Index:D5}")}.mp4";
+        return MediaFile.WriteAsync(scratchDir, name, TrackInit.Parse(content).Delayed(plan.Video!.Delay ?? 0).Content, "video/mp4", ct);
+    }
 
     /// <returns><see langword="null"/> if it has no picture, or cannot be decoded with the first half's initialization segment.</returns>
     private static async Task<IReadOnlyList<Sample>?> ReadHalfAsync(string path, TrackInit first, CancellationToken ct)
@@ -80,13 +85,10 @@ internal static class VideoSegmenter
     {
         var start = plan.Video!.Segments[index].Start;
         var end = plan.Video.EndOf(index);
-        if (index == 0)
-        {
-            // The first frame starts with the sound, even if earlier frames could not be decoded.
-            shown = [shown[0] with { Presentation = start }, .. shown.Skip(1)];
-        }
-        var first = shown[0].Presentation;
-        if (first < start || shown.Max(sample => sample.Presentation) >= end)
+        // The key frame starts with the segment, even if earlier frames could not be decoded.
+        var first = index == 0 ? start : shown[0].Presentation;
+        shown = [shown[0] with { Presentation = start }, .. shown.Skip(1)];
+        if (first < start || first >= end || shown.Max(sample => sample.Presentation) >= end)
         {
             throw Missing(plan, index);
         }
@@ -95,10 +97,15 @@ internal static class VideoSegmenter
             throw new InvalidDataException($"Segment {index} does not start with a key frame.");
         }
 
-        var decode = DecodeTimes.Assign([.. shown.Select(sample => sample.Presentation)], start);
-        var (content, keyFrameEnd) = SegmentWriter.Write(init.TrackId, (uint)index + 1, shown, decode, end);
+        var delay = plan.Video.Delay ?? 0;
+        List<Sample> delayed = [.. shown.Select(sample => sample with { Presentation = sample.Presentation + delay })];
+        var decode = DecodeTimes.Assign([.. delayed.Select(sample => sample.Presentation)], start, end + delay);
+        var (content, keyFrameEnd) = SegmentWriter.Write(init.TrackId, (uint)index + 1, delayed, decode, end);
         var file = await MediaFile.WriteAsync(scratchDir, $"video/{rendition.Name}/{index:D5}.m4s", content, "video/mp4", ct);
-        return new SegmentPart(file, start, end - start, shown.Count, first, MaxGap(shown, end), keyFrameEnd);
+        return new SegmentPart(file, start, end - start, shown.Count, first, MaxGap(shown, end), keyFrameEnd)
+        {
+            Misfit = DecodeTimes.Misfit(FragmentReader.Entries(content), start + delay, end + delay),
+        };
     }
 
     /// <summary>Returns the largest distance between neighbouring pictures, or from the last one to the segment's end.</summary>

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Lifecycle.Contracts.Live;
 using VideoPlatform.Media.Boxes;
+using VideoPlatform.Media.Planning;
 
 namespace VideoPlatform.Media.Live;
 
@@ -38,8 +39,17 @@ internal sealed class SegmentCutter(IReadOnlyList<TrackCutter> tracks, bool cuts
 
     private const long MaxPartTicks = (long)(VideoPlan.Timescale * LowLatency.PartSeconds);
 
+    private const long MinPartTicks = (long)(VideoPlan.Timescale * LowLatency.MinPartSeconds) + 1;
+
+    /// <summary>Within this time every track has a sample: audio, and a rung that has only every second frame.</summary>
+    private const long SampleTicks = VideoPlan.Timescale / 40;
+
+    /// <summary>RTMP counts milliseconds, so the time by which a source decodes its frames early varies by this much.</summary>
+    private const long JitterTicks = VideoPlan.Timescale * 2 / 1000;
+
     private readonly List<Sample> _frames = tracks[0].Waiting;
     private long? _zero;
+    private long _first;
     private long _start;
 
     /// <summary>The first frame of the segment that is being cut into parts.</summary>
@@ -91,16 +101,22 @@ internal sealed class SegmentCutter(IReadOnlyList<TrackCutter> tracks, bool cuts
             return null;
         }
 
-        _zero ??= _start = _frames[0].Presentation;
+        if (_zero is null)
+        {
+            // Decoding of B-frames must not reach into the previous generation, so all tracks begin that much later.
+            var lead = _frames[0].Composition > 0 ? Math.Min(_frames[0].Composition + JitterTicks, DecodeDelay.MaxTicks) : 0;
+            _zero = (_start = _first = _frames[0].Presentation) - lead;
+        }
+
         var key = _key ?? _frames[0];
-        if (NextCut(key, hasEnded) is not var (frames, end, endsSegment))
+        if (NextCut(key, hasEnded) is not var (frames, end, endsSegment, segmentEnd))
         {
             return null;
         }
 
-        tracks[^1].Waiting.RemoveRange(0, tracks[^1].CountBefore(_zero.Value)); // audio from before the first frame
-        int[] counts = [frames, .. tracks.Skip(1).Select(track => track.CountBefore(end))];
-        if (tracks.Zip(counts).Any(each => hasEnded ? each.Second == 0 : each.Second == each.First.Waiting.Count))
+        tracks[^1].Waiting.RemoveRange(0, tracks[^1].CountBefore(_first)); // audio from before the first frame
+        int[] counts = [frames, .. tracks.Skip(1).Select(CountOf)];
+        if (tracks.Zip(counts).Any(each => hasEnded ? each.Second == 0 : !each.First.IsSettled(each.Second)))
         {
             return null;
         }
@@ -114,6 +130,13 @@ internal sealed class SegmentCutter(IReadOnlyList<TrackCutter> tracks, bool cuts
         (_start, _key) = (end, endsSegment ? null : key);
         return set;
 
+        // A segment's last part can be so short that a track has no sample in it. It then gets the one before.
+        int CountOf(TrackCutter track)
+        {
+            var count = track.CountBefore(end);
+            return !endsSegment && count > 1 && count < track.Waiting.Count && count == track.CountBefore(segmentEnd) ? count - 1 : count;
+        }
+
         CutSegment Cut(TrackCutter track, int count)
         {
             var cut = track.Cut(count, _zero.Value) with { EndsSegment = endsSegment };
@@ -121,18 +144,25 @@ internal sealed class SegmentCutter(IReadOnlyList<TrackCutter> tracks, bool cuts
         }
     }
 
-    private (int Frames, long End, bool EndsSegment)? NextCut(Sample key, bool hasEnded)
+    /// <returns>The segment's end is <see cref="long.MaxValue"/> while it is unknown.</returns>
+    private (int Frames, long End, bool EndsSegment, long SegmentEnd)? NextCut(Sample key, bool hasEnded)
     {
         var nextKey = _frames.FindIndex(1, frame => frame.IsSync && frame.Presentation - key.Presentation >= MinSegmentTicks);
+        var isWhole = nextKey >= 0 || hasEnded;
         var known = nextKey >= 0 ? nextKey : _frames.Count - (hasEnded ? 0 : 1);
-        if (cutsParts && known > 2 && TimeOf(known) - _start > MaxPartTicks)
+        if (cutsParts && known > 1 && TimeOf(known) - _start > MaxPartTicks)
         {
-            // A last part of one frame could have no sample of another track.
-            var frames = Enumerable.Range(1, known - (nextKey >= 0 ? 2 : 1)).LastOrDefault(i => TimeOf(i) - _start <= MaxPartTicks, 1);
-            return (frames, TimeOf(frames), false);
+            var frames = Enumerable.Range(1, known - 1).LastOrDefault(i => TimeOf(i) - _start <= MaxPartTicks, 1);
+
+            // Apple's player refuses a part that is too short. If no frame begins at a permitted time, the declared end lies between two.
+            var end = _start + Math.Clamp(TimeOf(frames) - _start, MinPartTicks, MaxPartTicks);
+            frames += TimeOf(frames) < end && frames + 1 < known && TimeOf(frames + 1) - end < end - TimeOf(frames) ? 1 : 0;
+            return isWhole ? (frames, end, false, TimeOf(known))
+                : TimeOf(known) - end >= SampleTicks ? (frames, end, false, long.MaxValue)
+                : null;
         }
 
-        return nextKey >= 0 || hasEnded ? (known, TimeOf(known), true) : null;
+        return isWhole ? (known, TimeOf(known), true, TimeOf(known)) : null;
 
         // B-frames are out of order, so within a segment the decode times count.
         long TimeOf(int i) =>

@@ -9,7 +9,11 @@ internal sealed class TrackCutter(TrackInit init, bool isCopied, long originMill
     private const int MaxAheadSeconds = 60;
 
     private readonly AvcConfiguration? _copied = isCopied ? AvcConfiguration.Parse(init) : null;
-    private long _written;
+    private long? _decode;
+    private long _duration = 1;
+
+    /// <summary>When the frames are shown that were written before the B-frames that precede them.</summary>
+    private List<long> _ahead = [];
     private uint _fragments;
 
     public TrackInit Init => init;
@@ -43,19 +47,38 @@ internal sealed class TrackCutter(TrackInit init, bool isCopied, long originMill
             ? count
             : Waiting.Count;
 
-    /// <param name="zeroTicks">The time of the generation's first frame.</param>
+    /// <summary>Whether the durations of the first samples are known: no frame to come is shown before the one that follows them.</summary>
+    public bool IsSettled(int count)
+    {
+        if (count >= Waiting.Count || Waiting[count].IsSync)
+        {
+            return count < Waiting.Count;
+        }
+
+        var last = Waiting.Take(count).Select(sample => sample.Presentation).DefaultIfEmpty().Max();
+        return Waiting
+            .Skip(count)
+            .Any(sample => sample.Presentation > last && (sample.IsSync || sample.Presentation <= Waiting[^1].Decode));
+    }
+
+    /// <param name="zeroTicks">The time at which the generation's first frame is decoded.</param>
     public CutSegment Cut(int count, long zeroTicks)
     {
         var zero = zeroTicks * init.Timescale / VideoPlan.Timescale;
         var origin = originMilliseconds * init.Timescale / 1000; // whole in the encoder's timescales, 90000 and 48000
-        var end = (count < Waiting.Count ? Waiting[count].Decode : Waiting[^1].Decode + Waiting[^1].Duration) - zero;
-
-        // With B-frames, decoding begins before the first frame is shown. It must not reach into the previous generation.
-        long[] decode = [.. Waiting.Take(count).Select((sample, i) => origin + Math.Max(sample.Decode - zero, _written + i))];
-        var placed = Waiting[..count].ConvertAll(sample => sample with { Presentation = origin + sample.Presentation - zero });
+        var placed = Waiting.ConvertAll(sample => sample with { Presentation = origin + sample.Presentation - zero });
+        var last = placed.Select(sample => sample.Presentation).Concat(_ahead).Max();
+        _duration = placed.LastOrDefault(sample => sample.Duration > 0, new() { Duration = _duration }).Duration; // the very last has none
+        var decode = DecodeTimes.Assign(
+            [.. placed.Select(sample => sample.Presentation), last + _duration],
+            _decode ?? (isCopied ? origin : placed[0].Presentation),
+            [.. _ahead]
+        );
+        var end = decode[count];
+        _ahead = [.. _ahead.Concat(placed.Take(count).Select(sample => sample.Presentation)).Where(time => time > end)];
+        _decode = end;
         Waiting.RemoveRange(0, count);
-        _written += count;
-        var (content, _) = SegmentWriter.Write(LiveInit.TrackId, ++_fragments, placed, decode, origin + Math.Max(end, _written));
-        return new(init, decode[0] - origin, origin + end - decode[0], content) { IsIndependent = placed[0].IsSync };
+        var (content, _) = SegmentWriter.Write(LiveInit.TrackId, ++_fragments, placed[..count], decode.AsSpan(0, count), end);
+        return new(init, decode[0] - origin, end - decode[0], content) { IsIndependent = placed[0].IsSync };
     }
 }

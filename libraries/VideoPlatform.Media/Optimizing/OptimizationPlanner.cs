@@ -38,11 +38,17 @@ public sealed class OptimizationPlanner(FfmpegRunner ffmpeg)
             SegmentStarts = catalogue.Video is [var top, ..] ? [.. top.Segments.Select(segment => segment.Start)] : null,
             ChunkSegments = 1,
             FitsLadder = true,
+            PrimesAudio = true,
             StoryboardTiles = 0,
             PosterCandidates = 0,
             StallTimeoutSeconds = StallSeconds,
         };
         var plan = await new MediaPlanner(ffmpeg).PlanAsync(source, scratchDir, settings, progress: null, ct);
+        if (catalogue.Video is [{ Delay: { } delay }, ..] && delay > plan.Video?.Delay)
+        {
+            plan = plan.WithDelay(delay); // that of a copy, which the tracks that are kept have too
+        }
+
         await source.FetchAllAsync(ct);
         var read = plan.Normalized is { } file ? new(Path.GetFullPath(file.PathIn(scratchDir))) : source;
         SampleEncodes samples = new(ffmpeg, plan, read, scratchDir, log);

@@ -57,7 +57,7 @@ internal static class ChunkPlanner
                 : RenditionPlan.Quickest([.. video.Renditions.Where(each => !each.IsCopied)]);
         AddUntil(opening, isOpening: true);
         AddUntil(video.Segments.Count, isOpening: false);
-        if (opening > 0 && chunks[0] is { SegmentCount: 1, Frames: >= MinHalvedFrames } halved)
+        if (opening > 0 && chunks[0] is { Frames: >= MinHalvedFrames } halved && video.Segments[0].Repeats is null)
         {
             var middle = halved.Frames / 2;
             SegmentPlan half = new(frames.Ticks[middle] - originTicks, frames.CutBefore(middle), halved.Frames - middle);
@@ -74,10 +74,6 @@ internal static class ChunkPlanner
                 var limit = segment < opening ? opening : grouped;
                 // The very first segment is encoded alone, because a viewer waits for it.
                 var count = segment >= grouped || (isOpening && segment == 0) ? 1 : Math.Min(chunkSegments, limit - segment);
-                while (segment + count < video.Segments.Count && video.Segments[segment + count].BeginsAgain)
-                {
-                    count++; // its picture is in the previous segment
-                }
                 List<RenditionPlan> renditions =
                 [
                     .. video.Renditions.Where(rendition => segment >= opening || (rendition == first) == isOpening),
@@ -111,8 +107,9 @@ internal static class ChunkPlanner
             }
         }
 
-        // A trim can begin long after the frame that is on screen then.
-        long TimeOf(int frame) => frame == 0 ? Math.Min(frames.First, frames.Ticks[0]) : frames.Ticks[frame];
+        // The source's frame that is on screen can be much earlier: it can be repeated, or a trim can begin long after it.
+        long TimeOf(int frame) =>
+            frames.OriginalOf(frame) is > 0 and var original ? frames.Ticks[original] : Math.Min(frames.First, frames.Ticks[0]);
 
         // With the margin, a chunk that begins at a key frame would decode the whole group of pictures before it.
         double? SeekFor(int frame)
@@ -138,12 +135,7 @@ internal static class ChunkPlanner
         var segments = video.Renditions[0].IsCopied
             ? Math.Ceiling(VideoPlan.SecondsOf(video.EndTicks) / settings.SegmentSeconds)
             : video.Segments.Count;
-        var count = video.Renditions.Count > 1 ? Math.Min(settings.OpeningSegments, (int)(segments * part)) : 0;
-        while (count > 0 && video.Segments[count].BeginsAgain)
-        {
-            count--; // its picture is in the previous segment
-        }
-        return count;
+        return video.Renditions.Count > 1 ? Math.Min(settings.OpeningSegments, (int)(segments * part)) : 0;
     }
 
     private static long PixelsOf(IEnumerable<RenditionPlan> renditions) =>

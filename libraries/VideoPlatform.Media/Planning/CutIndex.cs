@@ -74,7 +74,8 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
     {
         if (
             _isUnfit
-            || plan.Video!.Segments.Any(segment => segment.BeginsAgain)
+            || plan.Video!.Frames != frames.Count
+            || DecodeDelay.OfCopy(plan.Video, _gops) is null
             || plan.Video.Picture
                 is not { Interlaced: false, DropRepeated: false, ChangesSize: false, HasStrays: false, Conversion: ColourConversion.None }
             || plan.Video.Picture is not { Crop: null, Orientation: null, Grid: null }
@@ -119,6 +120,9 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
             ]
             : null;
     }
+
+    /// <summary>Returns the delay of a source that has <see cref="Segments"/>.</summary>
+    public int DelayOf(VideoPlan copied) => DecodeDelay.OfCopy(copied, _gops)!.Value;
 
     private void AddPicture(long ticks, int size, bool isKey, bool isDiscarded)
     {

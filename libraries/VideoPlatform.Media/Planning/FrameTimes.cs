@@ -22,6 +22,9 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
     /// <summary>If this many frames have the same time, far after all others, that time is wrong.</summary>
     private const int HeapedFrames = 3;
 
+    /// <summary>Most files have a little more sound than video. Repeating frames for that would prevent a copy.</summary>
+    private const int MaxSoundAloneTicks = Second / 2;
+
     private static readonly double[] _commonRates =
     [
         12,
@@ -95,27 +98,20 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
     }
 
     /// <summary>
-    /// Returns the frames as players get them. The first frame starts at the origin and the last one lasts until the end. A frame that
-    /// spans several segments is repeated in each, because players load whole segments and start only at the second picture.
+    /// Returns the frames as players get them. The first frame starts at the origin, and the last one stays if the sound goes on for long.
     /// </summary>
     /// <param name="origin">Start of the first track, in source ticks.</param>
     /// <param name="end">End of the sound, in source ticks.</param>
-    /// <param name="segmentSeconds">Segment length, or <see langword="null"/> to repeat nothing. The filters that repeat frames start over
-    /// where pictures change their size.</param>
-    public FrameTimes Shown(long origin, long end, double? segmentSeconds)
-    {
-        var shown = this with { Ticks = [origin, .. Ticks.Skip(1)], End = Math.Max(End, end) };
-        if (segmentSeconds is not { } length)
+    public FrameTimes Shown(long origin, long end) =>
+        this with
         {
-            return shown;
-        }
-        var reach = (long)(length * Second / 2);
-        var again = SegmentPlanner
-            .Nominals(shown, length)
-            .Where(nominal => Math.Abs(shown.Ticks[SegmentPlanner.Nearest(shown.Ticks, nominal)] - nominal) > reach)
-            .ToHashSet();
-        return again.Count == 0 ? shown : shown with { Ticks = [.. shown.Ticks.Concat(again).Order()], Again = again };
-    }
+            Ticks = [origin, .. Ticks.Skip(1)],
+            End = end - End > MaxSoundAloneTicks ? end : End,
+        };
+
+    /// <summary>Adds times at which the previous frame is shown again.</summary>
+    public FrameTimes With(IReadOnlySet<long> again) =>
+        again.Count == 0 ? this : this with { Ticks = [.. Ticks.Concat(again).Order()], Again = again };
 
     /// <summary>Returns the grid that limits the rate, or <see langword="null"/> if it is low enough.</summary>
     public FrameGrid? Grid()
@@ -175,6 +171,9 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
         var window = Math.Min(Second, End - Ticks[0]);
         return Snap(busiest * (double)Second / window);
     }
+
+    /// <summary>Returns the index of a frame, or of the one that it repeats.</summary>
+    public int OriginalOf(int frame) => Array.FindLastIndex(Ticks, frame, time => !Again.Contains(time));
 
     /// <summary>Returns the <see cref="SegmentPlan.Cut"/> of a segment that starts at a frame.</summary>
     public long CutBefore(int frame)

@@ -11,6 +11,12 @@ internal sealed class GopIndex
 
     private const int PeakSeconds = 6;
 
+    /// <summary>H.264 decoders hold at most this many frames.</summary>
+    private const int MaxReorderDepth = 16;
+
+    /// <summary>The latest presentation times so far, in increasing order.</summary>
+    private readonly List<long> _newest = [];
+
     private long _latest = long.MinValue;
     private bool _hasHidden;
     private (long Ticks, long Bytes)? _window;
@@ -22,6 +28,9 @@ internal sealed class GopIndex
     public int Frames { get; private set; }
 
     public long Bytes { get; private set; }
+
+    /// <summary>The most frames that are decoded before one frame and shown after it.</summary>
+    public int ReorderDepth { get; private set; }
 
     public bool HasOpenGops { get; private set; }
 
@@ -39,6 +48,7 @@ internal sealed class GopIndex
             return;
         }
         NeedsHiddenFrames |= _hasHidden;
+        Reorder(ticks);
         while (Keys.Count > 0 && ticks < Keys[^1].Ticks)
         {
             Keys.RemoveAt(Keys.Count - 1);
@@ -54,5 +64,13 @@ internal sealed class GopIndex
         }
         (_latest, Frames, Bytes) = (Math.Max(_latest, ticks), Frames + 1, Bytes + bytes);
         _peakBytes = Math.Max(_peakBytes, Bytes - window.Bytes);
+    }
+
+    private void Reorder(long ticks)
+    {
+        var place = _newest.FindLastIndex(time => time <= ticks) + 1;
+        ReorderDepth = Math.Max(ReorderDepth, _newest.Count - place);
+        _newest.Insert(place, ticks);
+        _newest.RemoveRange(0, Math.Max(0, _newest.Count - MaxReorderDepth));
     }
 }

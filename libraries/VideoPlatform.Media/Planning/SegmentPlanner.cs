@@ -10,6 +10,7 @@ internal static class SegmentPlanner
         FrameTimes frames,
         long originTicks,
         double segmentSeconds,
+        int repeatTicks,
         IReadOnlyList<long>? given = null
     )
     {
@@ -23,20 +24,20 @@ internal static class SegmentPlanner
             }
         }
 
-        return
-        [
-            .. starts.Select(
-                (first, i) =>
-                    new SegmentPlan(
-                        frames.Ticks[first] - originTicks,
-                        frames.CutBefore(first),
-                        (i + 1 < starts.Count ? starts[i + 1] : frames.Count) - first
-                    )
-                    {
-                        BeginsAgain = frames.Again.Contains(frames.Ticks[first]),
-                    }
-            ),
-        ];
+        return [.. starts.Zip([.. starts.Skip(1), frames.Count], Segment)];
+
+        SegmentPlan Segment(int first, int next)
+        {
+            var start = frames.Ticks[first] - originTicks;
+            long[] repeats = [.. frames.Ticks[first..next].Where(frames.Again.Contains).Select(time => time - originTicks)];
+            var original = frames.OriginalOf(first);
+            return new(start, frames.CutBefore(first), next - first)
+            {
+                BeginsAgain = original < first,
+                RepeatedCut = original < first && original > 0 ? frames.CutBefore(original) : null,
+                Repeats = RepeatedFrames.Pack(repeats, start, repeatTicks),
+            };
+        }
     }
 
     /// <summary>Returns the ideal start of each segment except the first, in source ticks.</summary>

@@ -20,7 +20,7 @@ internal static class SubtitlePlanner
                 stream.Index,
                 stream.CodecName!,
                 LanguageOf(stream.Tags?.GetValueOrDefault("language")),
-                TitleOf(stream.Tags?.GetValueOrDefault("title") ?? "")
+                TitleOf(stream.Tags?.GetValueOrDefault("title") ?? "", stream.Disposition?.GetValueOrDefault("hearing_impaired") == true)
             ))
             .ToList();
         if (source.Samples?.HasCaptions == true)
@@ -35,8 +35,9 @@ internal static class SubtitlePlanner
 
     private static string LanguageOf(string? code) => LanguageTags.Normalize(code) ?? LanguageTags.Unknown;
 
-    private static string? TitleOf(string title)
+    private static string? TitleOf(string title, bool isSdh)
     {
+        title = isSdh && !title.Contains("SDH") ? $"SDH {title}" : title;
         var printable = title.Where(each => !char.IsControl(each) && !char.IsSurrogate(each) && each < '\uFFFE');
         return string.Concat(printable.Take(CaptionTrack.MaxLabelChars / 2)).Trim() is { Length: > 0 } text ? text : null;
     }

@@ -65,6 +65,11 @@ internal sealed class TitlePlanner(SourceReading source, MediaPlan plan, FrameTi
             return (encoded, $"the bit rate is above {top.MaxKbps} kbit/s, or in one segment above {MaxPeak * top.MaxKbps}");
         }
 
+        if (DecodeDelay.OfCopy(_video, gops) is not { } delay)
+        {
+            return (encoded, "the source's B-frames are decoded too long before they are shown");
+        }
+
         var copying = WithChunks(
             _video with
             {
@@ -74,7 +79,7 @@ internal sealed class TitlePlanner(SourceReading source, MediaPlan plan, FrameTi
         );
         return plan.Settings.OpeningSegments > 0 && copying.Chunks[0].Cost > MaxFirstCost * encoded.Chunks[0].Cost
             ? (encoded, "the first GOP is so long that a copy would delay early playback")
-            : (copying, null);
+            : (copying.WithDelay(delay), null);
 
         double Kbps(int start, int end) =>
             (keys[end].Bytes - keys[start].Bytes) * 8 / 1000.0 / VideoPlan.SecondsOf(keys[end].Ticks - keys[start].Ticks);

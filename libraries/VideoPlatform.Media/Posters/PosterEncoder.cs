@@ -37,7 +37,8 @@ public sealed class PosterEncoder(FfmpegRunner ffmpeg)
     {
         using MemoryStream file = new(track);
         FragmentReader reader = new(file);
-        var time = (seconds + RoundingSeconds) * (await reader.ReadInitAsync(ct)).Timescale;
+        var init = await reader.ReadInitAsync(ct);
+        var time = ((seconds + RoundingSeconds) * init.Timescale) + init.Delay;
         var shown = (await reader.ReadFragmentAsync(ct))?.Count(sample => sample.Presentation <= time) ?? 0;
         return await EncodeAsync(track, "mov", $"trim=start_frame={Math.Max(0, shown - 1)}", ct);
     }

@@ -4,6 +4,7 @@ using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Usage;
 using Lifecycle.Store.Videos;
 using Lifecycle.Tests.Access;
+using Testing.Media;
 
 namespace Lifecycle.Tests.Captions;
 
@@ -88,9 +89,11 @@ public sealed partial class CaptionTests(AllApis apis) : IClassFixture<AllApis>,
         await ServedAsync("manifest", text =>
             text.Contains($"URI=\"manifest/captions-en{query}\"") && text.Contains("SUBTITLES=\"subtitles\"")
         );
-        await ServedAsync("manifest/captions-en", text => text.Contains($"#EXTINF:5.000000,\n../segment/v1-captions-en.vtt{query}\n"));
+        await ServedAsync("manifest/captions-en", text => text.Contains($"#EXTINF:5.000000,\n../segment/v1-captions-en.hls.vtt{query}\n"));
+        HlsRules.CheckSubtitles(await viewer.GetStringAsync($"segment/v1-captions-en.hls.vtt{query}", Ct));
         await ServedAsync("segment/v1-captions-en.vtt", text =>
-            text.EndsWith("00:00:04.000 --> 00:00:05.000\nthree\n\n", StringComparison.Ordinal)
+            text.StartsWith("WEBVTT\n\n", StringComparison.Ordinal)
+            && text.EndsWith("00:00:04.000 --> 00:00:05.000\nthree\n\n", StringComparison.Ordinal)
         );
         await ServedAsync("manifest.mpd", text => text.Contains($"<BaseURL>segment/v1-captions-en.vtt{query}</BaseURL>"));
         await viewer.ExpectAsync($"GET /stream/{_video}/segment/v1-captions-en.vtt", null, "404 unknown-video");
@@ -102,7 +105,15 @@ public sealed partial class CaptionTests(AllApis apis) : IClassFixture<AllApis>,
         await _owner.ExpectAsync($"DELETE {Captions}/en", null, "204");
         await ServedAsync("manifest", text => text == plain);
 
-        Task ServedAsync(string path, Func<string, bool> accept) =>
+        using var sdh = await _owner.PutAsync(
+            $"{Captions}/en-x-sdh",
+            new StringContent("WEBVTT\n\n00:00.000 --> 00:01.000\n[music]\n"),
+            Ct
+        );
+        HlsRules.Check("manifest", await ServedAsync("manifest", text => text.Contains("captions-en-x-sdh")));
+        HlsRules.Check("captions", await ServedAsync("manifest/captions-en-x-sdh", _ => true));
+
+        Task<string> ServedAsync(string path, Func<string, bool> accept) =>
             Poll.UntilAsync(() => viewer.GetStringAsync(path + query, Ct), accept, Timely.Within(30), path);
     }
 

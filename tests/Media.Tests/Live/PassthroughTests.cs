@@ -37,14 +37,20 @@ public sealed class PassthroughTests
         Assert.True(plan.IsPlainAvc);
         Assert.Equal(cutbacks == 0 ? ["280p", "240p"] : ["280p"], plan.Renditions.Select(rendition => rendition.Name));
         Assert.Equal(await HashAsync(source), await HashAsync(await EncodingTests.JoinAsync(sets, 0)));
-        Assert.Equal([2.2, 3, 4], sets.Where(set => set[0].EndsSegment).Select(set => Math.Round(set[0].StartSeconds + set[0].Seconds, 1)));
+        var lead = sets[0][0].StartSeconds; // of decoding before presentation
+        Assert.Equal(2 / double.Parse(rate), lead, 0.004);
+        Assert.Equal(
+            [2.2, 3, 4],
+            sets.Where(set => set[0].EndsSegment).Select(set => Math.Round(set[0].StartSeconds + set[0].Seconds - lead, 1))
+        );
+        AssertSeamless(sets);
         Assert.All(sets.SelectMany(set => set), cut => Assert.InRange(cut.Seconds, 0.01, isLow ? LowLatency.PartTargetSeconds : 2.49));
         foreach (var (track, rendition) in plan.Renditions.Index())
         {
-            var later = await EncodingTests.JoinAsync([.. sets.SkipWhile(set => set[0].StartSeconds < 2.19)], track);
+            var later = await EncodingTests.JoinAsync([.. sets.SkipWhile(set => set[0].StartSeconds < lead + 2.19)], track);
             var times = (await Tool.ProbeAsync(later, "v", "frame=pts_time")).Select(line => double.Parse(line.TrimEnd(','))).ToList();
             Assert.Equal(Math.Round(1.8 * plan.RateOf(rendition)), times.Count);
-            Assert.Equal((EncodingTests.Behind / 1000.0) + 2.2, times[0], 0.002);
+            Assert.Equal((EncodingTests.Behind / 1000.0) + lead + 2.2, times[0], 0.002);
         }
 
         static Task<string> HashAsync(string path) =>
@@ -52,6 +58,8 @@ public sealed class PassthroughTests
     }
 
     [Theory]
+    [InlineData("10")]
+    [InlineData("20")]
     [InlineData("25")]
     [InlineData("60")]
     public async Task Encoded_parts_keep_their_target_and_add_up_to_segments_of_two_seconds(string rate)
@@ -61,14 +69,41 @@ public sealed class PassthroughTests
             LiveLadder.Encoded(probed with { IsLowLatency = true }, new("veryfast", null))
         );
         Assert.Equal([0, 2, 4], sets.Where(set => set[0].IsIndependent).Select(set => set[0].StartSeconds));
-        Assert.All(sets.SelectMany(set => set), cut =>
-            Assert.InRange(cut.Seconds / LowLatency.PartTargetSeconds, cut.EndsSegment || cut.IsIndependent ? 0 : 0.85, 1)
-        );
+        AssertPartLengths(sets);
+        AssertSeamless(sets);
         Assert.InRange(
             (await Tool.ProbeAsync(await EncodingTests.JoinAsync(sets, 0), "v", "frame=pts")).Count - (5 * int.Parse(rate)),
             -1,
             2
         );
+    }
+
+    /// <summary>Such key frame distances come from scene cuts, and the jitter from browsers.</summary>
+    [Theory]
+    [InlineData("30", 21, 3, "PTS")]
+    [InlineData("30", 41, 0, "PTS")]
+    [InlineData("25", 17, 2, "PTS")]
+    [InlineData("60", 41, 2, "PTS")]
+    [InlineData("12.5", 25, 0, "PTS")]
+    [InlineData("30", 60, 0, "PTS+random(0)*0.012/TB")]
+    [InlineData("30", 45, 0, "PTS+floor(N/9)*0.1/TB")]
+    public async Task Passed_through_parts_keep_Apple_s_lengths(string rate, int keyFrames, int bFrames, string times)
+    {
+        var source = await Sources.ClipAsync(
+            "uneven-push",
+            "flv",
+            Sources.Picture(rate, 4, $",settb=1/1000,setpts='{times}',select='lt(t,4)'", "280x280"),
+            Sources.Sine(4),
+            $"-fps_mode passthrough -enc_time_base:v 1/1000 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g {keyFrames} -bf {bFrames} -c:a aac"
+        );
+        var input = Assert.Single(await FeedAsync(await FlvFiles.ReadAsync(source)));
+        Assert.True(await input.Guard.TryPassAsync(Ct));
+        var (_, sets) = await EncodingTests.EncodeAsync(input, probed =>
+            LiveLadder.PassedThrough(probed with { IsLowLatency = true }, input.Kbps, new("ultrafast", null))
+        );
+        Assert.InRange(sets.Sum(set => set[0].Seconds), 3.6, 4.1);
+        AssertPartLengths(sets);
+        AssertSeamless(sets);
     }
 
     [Theory]
@@ -139,6 +174,19 @@ public sealed class PassthroughTests
             shedding.Begin();
             return LoadShedding.Interval.Seconds
                 * Enumerable.Range(1, 100).First(_ => shedding.Check(backlog, hasOutput, couldPass: false) == verdict);
+        }
+    }
+
+    private static void AssertPartLengths(List<IReadOnlyList<CutSegment>> sets) =>
+        Assert.All(sets.SelectMany(set => set), cut =>
+            Assert.InRange(cut.Seconds / LowLatency.PartTargetSeconds, cut.EndsSegment || cut.IsIndependent ? 0 : 0.85, 1)
+        );
+
+    private static void AssertSeamless(List<IReadOnlyList<CutSegment>> sets)
+    {
+        foreach (var (track, first) in sets[0].Index())
+        {
+            SampleTimes.Read([first.Init.Content.ToArray(), .. sets.Select(set => set[track].Content.ToArray())]).AssertSeamless();
         }
     }
 

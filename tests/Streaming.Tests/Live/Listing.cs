@@ -1,4 +1,5 @@
 using System.Globalization;
+using Testing.Media;
 
 namespace Streaming.Tests.Live;
 
@@ -9,6 +10,7 @@ public sealed record Listing(long First, int Discontinuities, IReadOnlyList<stri
 
     public static Listing Read(string playlist)
     {
+        HlsRules.Check("live", playlist);
         var lines = playlist.Split('\n');
         long Tag(string name) =>
             lines.FirstOrDefault(line => line.StartsWith(name, StringComparison.Ordinal)) is { } line

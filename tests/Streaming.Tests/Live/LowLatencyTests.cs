@@ -7,6 +7,7 @@ using Lifecycle.Store.Live;
 using Lifecycle.Store.Objects;
 using Microsoft.Extensions.Options;
 using Streaming.Tests.Platform;
+using Testing.Media;
 
 namespace Streaming.Tests.Live;
 
@@ -30,6 +31,7 @@ public sealed class LowLatencyTests(LiveStack stack) : IClassFixture<LiveStack>
             #EXT-X-INDEPENDENT-SEGMENTS
             #EXT-X-TARGETDURATION:2
             #EXT-X-MEDIA-SEQUENCE:0
+            #EXT-X-DISCONTINUITY-SEQUENCE:0
             #EXT-X-SERVER-CONTROL:HOLD-BACK=6.0,CAN-BLOCK-RELOAD=YES,PART-HOLD-BACK=1.080
             #EXT-X-PART-INF:PART-TARGET=0.360
             #EXT-X-MAP:URI="../segment/v1-240p-init.mp4"
@@ -129,7 +131,16 @@ public sealed class LowLatencyTests(LiveStack stack) : IClassFixture<LiveStack>
         Assert.Equal((5, true), (addresses.Count(), response.Headers.CacheControl!.NoStore));
     }
 
-    private Task<string> GetAsync(string route) => stack.Replica.Client.GetStringAsync($"{_broadcast.Path}/{route}", Ct);
+    private async Task<string> GetAsync(string route)
+    {
+        var text = await stack.Replica.Client.GetStringAsync($"{_broadcast.Path}/{route}", Ct);
+        if (route.StartsWith("manifest", StringComparison.Ordinal))
+        {
+            HlsRules.Check(route, text);
+        }
+
+        return text;
+    }
 
     private async Task BeginAsync()
     {

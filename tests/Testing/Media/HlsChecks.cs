@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Globalization;
-using System.Numerics;
 using Xunit;
 
 namespace Testing.Media;
@@ -24,6 +23,8 @@ public static class HlsChecks
             Assert.All(track.Segments, segment => Assert.True(Math.Round(segment.Seconds) <= track.TargetSeconds));
         }
 
+        CheckTiming(video);
+
         // By default, ffmpeg rounds the times to a frame rate that it guesses, and warns where two become equal.
         await Tool.CheckedAsync(
             "ffmpeg",
@@ -32,6 +33,24 @@ public static class HlsChecks
         var picture = await CheckPictureAsync(source, video, isCopied ? video.Video.MaxBy(ShortSide) : null);
         await CheckSoundAsync(source, video, picture);
         CheckRates(video);
+    }
+
+    /// <summary>
+    /// Checks that every track is seamless from 0, and that all have about the same edit list, so that players can ignore it. The
+    /// playlist's durations must add up to the decode times.
+    /// </summary>
+    public static void CheckTiming(HlsVideo video)
+    {
+        const double HalfAudioFrame = 512 / 44_100.0;
+        foreach (var track in video.Tracks)
+        {
+            var times = track.Times;
+            times.AssertSeamless();
+            Assert.Equal(-times.Delay, times.Samples[0].Decode);
+            Assert.Contains(times.Samples, sample => sample.Shown == 0);
+            Assert.Equal(video.Tracks[0].Times.DelaySeconds, times.DelaySeconds, HalfAudioFrame);
+            Assert.Equal((double)times.Samples.Sum(sample => sample.Duration) / times.Timescale, track.Seconds, Millisecond);
+        }
     }
 
     /// <summary>Checks that a tone has no audible gap.</summary>
@@ -47,6 +66,7 @@ public static class HlsChecks
                     "-v",
                     "info",
                     "-nostats",
+                    "-copyts", // or the time would begin with the priming
                     .. audio.Input,
                     "-af",
                     string.Create(CultureInfo.InvariantCulture, $"atrim=start={from}:end={end},silencedetect=noise=-45dB:d=0.004"),
@@ -108,7 +128,9 @@ public static class HlsChecks
             {
                 Assert.Equal(sourceTimes[i] - sourceTimes[0], times[i] - times[0], 0.0015);
             }
-            CheckFrameRate(sourceTimes, double.Parse(rendition.Attributes["FRAME-RATE"], CultureInfo.InvariantCulture));
+            var rate = double.Parse(rendition.Attributes["FRAME-RATE"], CultureInfo.InvariantCulture);
+            CheckFrameRate(sourceTimes, rate);
+            Assert.All(Gaps(all), gap => Assert.InRange(gap * rate, 0, 1.9)); // WebKit drops what follows a gap of two frames
 
             var sourceKeys = rows["frame"].Index().Where(frame => frame.Item[0] == "1").Select(frame => frame.Index);
             var here = Boundaries(rendition, frames, mayBeHalved: rendition == OpeningOf(video, copy), rendition == copy ? sourceKeys : []);
@@ -118,12 +140,9 @@ public static class HlsChecks
         return (End(rows["packet"]), end);
     }
 
-    /// <summary>
-    /// Whether the frame repeats the previous one at the start of a segment. This happens in long still pictures, where the source has no
-    /// frame within half a segment.
-    /// </summary>
+    /// <summary>Whether the frame repeats the previous one, where the source has none.</summary>
     private static bool IsShownAgain(double time, List<double> source) =>
-        source.TrueForAll(frame => Math.Abs(frame - source[0] - time) > 2.9);
+        source.TrueForAll(frame => Math.Abs(frame - source[0] - time) > 0.0015);
 
     /// <summary>
     /// Returns every frame in display order, and when the last one ends. Decoding must report nothing, and the stream must match its
@@ -140,27 +159,7 @@ public static class HlsChecks
         var rows = await SectionsAsync(rendition, "v:0", Entries);
         CheckStream(rendition, source, profile, rows["stream"].First());
         var frames = rows["frame"].Select(fields => (Time: Number(fields[1]), IsKey: fields[0] == "1")).OrderBy(frame => frame.Time);
-        return ([.. frames], frames.Last(frame => frame.IsKey).Time + SampleSeconds(rendition.Segments[^1].Content));
-    }
-
-    /// <summary>
-    /// Adds up the durations in a video segment's track run (ISO/IEC 14496-12, 8.8.8). ffprobe reports the duration of a usual frame
-    /// instead, also for a last one that stays until the sound ends.
-    /// </summary>
-    private static double SampleSeconds(ReadOnlySpan<byte> segment)
-    {
-        const double Timescale = 90_000;
-        var run = segment[(segment.IndexOf("trun"u8) + 4)..];
-        var flags = BinaryPrimitives.ReadUInt32BigEndian(run);
-        Assert.NotEqual(0u, flags & 0x100); // each sample has a duration, as the first of its fields
-        var (first, size) = (8 + (4 * BitOperations.PopCount(flags & 0x5)), 4 * BitOperations.PopCount(flags & 0xf00));
-        long ticks = 0;
-        for (var i = 0; i < BinaryPrimitives.ReadInt32BigEndian(run[4..]); i++)
-        {
-            ticks += BinaryPrimitives.ReadUInt32BigEndian(run[(first + (i * size))..]);
-        }
-
-        return ticks / Timescale;
+        return ([.. frames], rendition.Times.EndSeconds);
     }
 
     /// <summary>
@@ -222,8 +221,8 @@ public static class HlsChecks
     }
 
     /// <summary>
-    /// Checks that picture and sound end together, and that no track has a gap or an overlap. Copied tracks can end less than a second
-    /// apart, as in the source.
+    /// Checks that picture and sound end together, and that no track has a gap or an overlap. Tracks can end less than a second apart, as
+    /// in the source.
     /// </summary>
     private static async Task CheckSoundAsync(string source, HlsVideo video, (double Source, double Video)? picture)
     {

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Testing.Media;
 
-/// <param name="Source">A section of RFC 8216, or a chapter of Apple's "HLS Authoring Specification for Apple Devices".</param>
+/// <param name="Source">A section of RFC 8216 or its second edition, or of Apple's "HLS Authoring Specification for Apple Devices".</param>
 /// <param name="IsError">True for MUST and SHALL. False for SHOULD, which is only a warning.</param>
 /// <param name="Broken">Returns the places where a playlist breaks the rule.</param>
 public sealed record HlsRule(string Source, bool IsError, string Text, Func<HlsText, IEnumerable<string>> Broken);
@@ -28,6 +28,9 @@ public sealed partial record HlsText(string[] Lines)
     public bool IsVideoOnDemand => Of("EXT-X-PLAYLIST-TYPE").Contains("VOD");
 
     public int Version => Of("EXT-X-VERSION").Select(value => int.Parse(value, CultureInfo.InvariantCulture)).FirstOrDefault(1);
+
+    /// <summary>Whether segments can leave it.</summary>
+    public bool IsLive => !IsMultivariant && !Of("EXT-X-PLAYLIST-TYPE").Any();
 
     public IEnumerable<int> Uris => Lines.Index().Where(line => line.Item.Length > 0 && line.Item[0] != '#').Select(line => line.Index);
 
@@ -61,6 +64,8 @@ public static class HlsRules
         "EXT-X-STREAM-INF",
         "EXT-X-I-FRAME-STREAM-INF",
         "EXT-X-MAP",
+        "EXT-X-PART",
+        "EXT-X-PART-INF",
         "EXT-X-SERVER-CONTROL",
         "EXT-X-START",
     ];
@@ -201,6 +206,23 @@ public static class HlsRules
                 .Where(variant => !variant.Attributes.Contains("BANDWIDTH") || !IsQuoted(variant.Attributes["URI"]))
                 .Select(variant => variant.Text)
         ),
+        new(
+            "4.4.4.9",
+            true,
+            "a part lasts at most PART-TARGET, and 85 % of it unless it is independent or the last of its segment",
+            BadParts
+        ),
+        new("Apple, 8.17", true, "a live playlist has EXT-X-DISCONTINUITY-SEQUENCE", text =>
+            text.IsLive && !text.Of("EXT-X-DISCONTINUITY-SEQUENCE").Any() ? ["it is missing"] : []
+        ),
+        new("Apple, 8.10", true, "audio and subtitles have a LANGUAGE", text =>
+            text.With("EXT-X-MEDIA").Where(media => !IsQuoted(media.Attributes["LANGUAGE"])).Select(media => media.Text)
+        ),
+        new("Apple, 4.5", true, "subtitles for the deaf and hard of hearing have their CHARACTERISTICS", text =>
+            text.Of("EXT-X-MEDIA")
+                .Where(media => media.Contains("TYPE=SUBTITLES") && media.Contains("sdh", StringComparison.OrdinalIgnoreCase))
+                .Where(media => !media.Contains("transcribes-spoken-dialog") || !media.Contains("describes-music-and-sound"))
+        ),
         new("Apple, variants", true, "CODECS, AVERAGE-BANDWIDTH below BANDWIDTH, and for pictures RESOLUTION and FRAME-RATE", text =>
             text.With("EXT-X-STREAM-INF")
                 .Where(variant =>
@@ -262,6 +284,21 @@ public static class HlsRules
 
         return [.. found.Select(each => each.Text)];
     }
+
+    /// <summary>Fails if a subtitle segment breaks Apple's rule 5.3.</summary>
+    public static void CheckSubtitles(string text) =>
+        Assert.Matches(@"^WEBVTT\nX-TIMESTAMP-MAP=MPEGTS:\d+,LOCAL:\d\d:\d\d:\d\d\.\d{3}\n\n", text);
+
+    /// <summary>The newest part can still become the last of its segment.</summary>
+    private static IEnumerable<string> BadParts(HlsText text) =>
+        from tag in text.Tags
+        where tag.Name == "EXT-X-PART"
+        let part = HlsText.Attributes(tag.Value)
+        let share = Seconds(part["DURATION"].First())
+            / Seconds(text.With("EXT-X-PART-INF").SelectMany(each => each.Attributes["PART-TARGET"]).FirstOrDefault(""))
+        let isLast = !text.Tags.Any(next => next.Line == tag.Line + 1 && next.Name == "EXT-X-PART")
+        where !(share <= 1 && (share >= 0.85 || isLast || part["INDEPENDENT"].Contains("YES")))
+        select tag.Value;
 
     private static bool IsQuoted(IEnumerable<string> values) => values.FirstOrDefault() is ['"', .., '"'];
 

@@ -60,6 +60,7 @@ public sealed record HlsTrack(
     Uri Playlist,
     IReadOnlyDictionary<string, string> Attributes,
     int TargetSeconds,
+    byte[] Init,
     IReadOnlyList<HlsSegment> Segments
 )
 {
@@ -72,6 +73,8 @@ public sealed record HlsTrack(
     public double AverageBandwidth => Segments.Sum(segment => (long)segment.Content.Length) * 8 / Seconds;
 
     public IEnumerable<string> Input => InputOf(Playlist);
+
+    public SampleTimes Times => SampleTimes.Read([Init, .. Segments.Select(segment => segment.Content)]);
 
     internal static IEnumerable<string> InputOf(Uri playlist) =>
         playlist.IsFile ? ["-allowed_extensions", "ALL", "-i", playlist.LocalPath] : ["-i", playlist.AbsoluteUri];
@@ -92,12 +95,16 @@ public sealed record HlsTrack(
     internal static async Task<HlsTrack> OpenAsync(Uri playlist, IReadOnlyDictionary<string, string> attributes)
     {
         var name = Path.GetFileNameWithoutExtension(playlist.AbsolutePath);
-        var (seconds, target, segments) = (0d, 0, new List<HlsSegment>());
+        var (seconds, target, init, segments) = (0d, 0, Array.Empty<byte>(), new List<HlsSegment>());
         foreach (var line in await LinesAsync(playlist))
         {
             if (line.StartsWith("#EXT-X-TARGETDURATION:", StringComparison.Ordinal))
             {
                 target = int.Parse(line.Split(':')[1], CultureInfo.InvariantCulture);
+            }
+            else if (line.StartsWith("#EXT-X-MAP:", StringComparison.Ordinal))
+            {
+                init = await ReadAsync(new(playlist, AttributesOf(line)["URI"]));
             }
             else if (line.StartsWith("#EXTINF:", StringComparison.Ordinal))
             {
@@ -109,7 +116,7 @@ public sealed record HlsTrack(
             }
         }
 
-        return new(name, playlist, attributes, target, segments);
+        return new(name, playlist, attributes, target, init, segments);
     }
 
     private static Task<byte[]> ReadAsync(Uri address) =>

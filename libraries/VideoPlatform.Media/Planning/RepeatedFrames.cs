@@ -1,0 +1,77 @@
+using System.Collections;
+
+namespace VideoPlatform.Media.Planning;
+
+/// <summary>
+/// Fills the gaps of a variable frame rate with repeats of the previous frame (ADR 63). WebKit with GStreamer gives every sample the
+/// duration that the bitstream declares, and after a gap of two such frames it drops everything up to the next key frame.
+/// </summary>
+internal static class RepeatedFrames
+{
+    /// <summary>The longest distance between frames that stays, in frames.</summary>
+    private const double MaxGap = 1.8;
+
+    /// <summary>The least distance of a repeat from the source's frames, in frames. Every longer gap then has room for one.</summary>
+    private const double MinDistance = (MaxGap - 1) / 2;
+
+    /// <summary>WebKit joins buffered ranges that are up to 83 ms apart.</summary>
+    private const long MaxHoleTicks = VideoPlan.Timescale * 80 / 1000;
+
+    /// <summary>Players load whole segments and start only at the second frame, so a segment needs several.</summary>
+    private const double MinRate = 1;
+
+    /// <summary>From this rate on, no gap that stays is longer than a frame and <see cref="MaxHoleTicks"/>.</summary>
+    private const double MinUnevenRate = 10;
+
+    public static int TicksOf(double rate) => (int)Math.Round(VideoPlan.Timescale / rate);
+
+    /// <param name="frames">The first is at the origin.</param>
+    /// <returns>The frames with their repeats, and the rate of these.</returns>
+    public static (FrameTimes Frames, double Rate) Fill(FrameTimes frames, double rate)
+    {
+        rate = Math.Max(rate, MinRate);
+        var (origin, step) = (frames.Ticks[0], TicksOf(rate));
+        HashSet<long> repeats = [];
+        foreach (var (before, after) in frames.Ticks.Zip(frames.Ticks.Skip(1).Append(frames.End)))
+        {
+            var first = origin + ((long)Math.Ceiling(((double)(before - origin) / step) + MinDistance) * step);
+            for (var time = first; after - before > MaxGap * step && after - time >= MinDistance * step; time += step)
+            {
+                repeats.Add(time);
+            }
+        }
+
+        var filled = frames.With(repeats);
+        var hasHoles = filled.Ticks.Zip(filled.Ticks.Skip(1)).Any(pair => pair.Second - pair.First > step + MaxHoleTicks);
+        return hasHoles && rate < MinUnevenRate ? Fill(frames, MinUnevenRate) : (filled, rate);
+    }
+
+    /// <summary>Packs a segment's repeats as Base64, one bit for each step from its start. Hours of them must fit into a plan.</summary>
+    /// <returns><see langword="null"/> if there are none.</returns>
+    public static string? Pack(IReadOnlyList<long> times, long start, int step)
+    {
+        if (times.Count == 0)
+        {
+            return null;
+        }
+
+        var bits = new byte[(((times[^1] / step) - (start / step)) / 8) + 1];
+        foreach (var bit in times.Select(time => (time / step) - (start / step)))
+        {
+            bits[bit / 8] |= (byte)(1 << (int)(bit % 8));
+        }
+        return Convert.ToBase64String(bits);
+    }
+
+    /// <summary>Returns the times of a segment's repeats, in ticks from the origin.</summary>
+    public static IEnumerable<long> Of(SegmentPlan segment, int step)
+    {
+        if (segment.Repeats is null)
+        {
+            return segment.BeginsAgain ? [segment.Start] : []; // a plan of an earlier release
+        }
+
+        BitArray bits = new(Convert.FromBase64String(segment.Repeats));
+        return Enumerable.Range(0, bits.Length).Where(bits.Get).Select(bit => ((segment.Start / step) + bit) * step);
+    }
+}
