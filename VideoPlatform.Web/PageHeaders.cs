@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Options;
+using VideoPlatform.Web.Components;
 
 namespace VideoPlatform.Web;
 
@@ -8,9 +9,10 @@ internal static partial class PageHeaders
 {
     // 'unsafe-inline' for styles: the player's controls (media-chrome) write style elements into their shadow trees.
     // blob: is how hls.js hands segments to the browser.
-    private const string Policy =
-        "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; media-src 'self' blob:; "
-        + "connect-src 'self' ws: wss:; worker-src 'self' blob:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors ";
+    private static string Policy(string self, string ancestors) =>
+        $"default-src {self}; script-src {self}; style-src {self} 'unsafe-inline'; img-src {self} data: blob:; media-src {self} blob:; "
+        + $"connect-src {self} ws: wss:; worker-src {self} blob:; object-src 'none'; base-uri 'none'; form-action 'self'; "
+        + $"frame-ancestors {ancestors}";
 
     public static void UsePageHeaders(this WebApplication app)
     {
@@ -18,12 +20,15 @@ internal static partial class PageHeaders
         app.Use(
             (context, next) =>
             {
-                var isEmbedded = context.Request.Path.StartsWithSegments("/embed", StringComparison.Ordinal);
+                var isEmbedded = context.Request.Path.StartsWithSegments(EmbedCodes.Prefix, StringComparison.Ordinal);
                 var captures = context.Request.Path.Value?.Split('/') is ["", "live" or "channels", _, ..] ? "self" : ""; // for "Go live"
                 context.Response.OnStarting(() =>
                 {
                     var headers = context.Response.Headers;
-                    headers.ContentSecurityPolicy = Policy + (isEmbedded ? embedders : "'self'");
+                    // In a sandboxed frame, WebKit matches 'self' with nothing.
+                    headers.ContentSecurityPolicy = isEmbedded
+                        ? Policy($"'self' {context.Request.Scheme}://{context.Request.Host.ToUriComponent()}", embedders)
+                        : Policy("'self'", "'self'");
                     headers["Permissions-Policy"] = $"camera=({captures}), microphone=({captures}), geolocation=()";
                     if (HashedName().IsMatch(context.Request.Path.Value!) && context.Response.StatusCode == StatusCodes.Status200OK)
                     {

@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using VideoPlatform.ServiceDefaults;
 using VideoPlatform.Web.Actions;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Components;
 using VideoPlatform.Web.Layout;
 using VideoPlatform.Web.Sessions;
 
@@ -37,6 +38,8 @@ public static class WebClient
         builder.Services.RemoveAll<IExceptionHandler>(); // failures are pages here, not problem details
 
         var app = builder.Build();
+        // A sandboxed frame has no origin, so it needs CORS for its own scripts and page. It sends no cookie with these requests.
+        app.UseCorsRules("GET, HEAD", "", "/assets").UseCorsRules("GET, HEAD", "", EmbedCodes.Prefix);
         app.UseForwardedHeaders();
         app.UseResponseCompression();
         app.UseExceptionHandler(

@@ -16,6 +16,9 @@ internal static class BeaconRoutes
             .AddHostedService(provider => provider.GetRequiredService<BeaconBuffer>())
             .AddPeriodicService<BeaconBuffer>("viewing figures", _ => TimeSpan.FromSeconds(5), (buffer, ct) => buffer.FlushAsync(ct));
 
+    /// <summary>An embed in a sandboxed frame has no origin. Any site can cause views anyway, by embedding the video.</summary>
+    public static bool IsOpenToPages(HttpRequest request) => request.Path.Value?.EndsWith("/beacon", StringComparison.Ordinal) == true;
+
     public static void MapBeacons(this IEndpointRouteBuilder routes) =>
         routes
             .MapPost("/stream/{videoId}/beacon", ReceiveAsync)

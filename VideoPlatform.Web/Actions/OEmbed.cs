@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Xml.Linq;
 using Lifecycle.Contracts.Live;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Components;
 
 namespace VideoPlatform.Web.Actions;
 
@@ -30,10 +31,9 @@ internal static class OEmbed
         }
 
         var embedded = kind == "live/" ? id : $"{Guid.Parse(id)}";
-        var shape = video is { Width: > 0, Height: > 0 } ? video.Width.Value / (double)video.Height.Value : 16 / 9.0;
-        var width = Math.Min(Math.Max(maxwidth ?? DefaultWidth, 1), (int)((maxheight ?? int.MaxValue) * shape));
-        var height = (int)Math.Round(width / shape);
-        Dictionary<string, object?> answer = new()
+        var (width, height) = EmbedCodes.SizeOf(video, maxwidth ?? DefaultWidth, maxheight ?? int.MaxValue);
+        var thumbnail = video.Poster is null ? null : await PosterSize.FindAsync(api, video.Id);
+        Dictionary<string, object> answer = new()
         {
             ["version"] = "1.0",
             ["type"] = "video",
@@ -42,11 +42,13 @@ internal static class OEmbed
             ["provider_url"] = $"{context.Request.Scheme}://{context.Request.Host}/",
             ["width"] = width,
             ["height"] = height,
-            ["thumbnail_url"] = video.Poster,
-            ["html"] =
-                $"<iframe src=\"{context.Request.Scheme}://{context.Request.Host}/embed/{embedded}\" width=\"{width}\" height=\"{height}\" "
-                + "allow=\"autoplay; fullscreen; picture-in-picture\" style=\"border:0\"></iframe>",
+            ["html"] = EmbedCodes.For($"{context.Request.Scheme}://{context.Request.Host}/embed/{embedded}", video.Name, (width, height)),
         };
+        if (thumbnail is { } size) // oEmbed allows the address only with the size
+        {
+            (answer["thumbnail_url"], answer["thumbnail_width"], answer["thumbnail_height"]) = (video.Poster!, size.Width, size.Height);
+        }
+
         context.Response.Headers.AccessControlAllowOrigin = "*";
         return format switch
         {
@@ -54,9 +56,7 @@ internal static class OEmbed
             "xml" => Results.Text(
                 new XElement(
                     "oembed",
-                    answer
-                        .Where(pair => pair.Value is not null)
-                        .Select(pair => new XElement(pair.Key, Convert.ToString(pair.Value, CultureInfo.InvariantCulture)))
+                    answer.Select(pair => new XElement(pair.Key, Convert.ToString(pair.Value, CultureInfo.InvariantCulture)))
                 ).ToString(),
                 "text/xml"
             ),

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http.Extensions;
+using VideoPlatform.Web.Api;
 
 namespace VideoPlatform.Web.Components;
 
@@ -19,6 +20,10 @@ internal static class Queries
 
         return query.ToQueryString();
     }
+
+    /// <returns>The fragment of the share link in use, if any. It lacks the proof of the password, which must not be passed on.</returns>
+    public static string ShareFragment(this HttpRequest request) =>
+        request.Headers.TryGetValue(PlatformApi.ShareHeader, out var link) ? $"#{link.ToString().Split('.')[0]}" : "";
 
     /// <returns>This page's address with another value for one parameter, from the first page on unless it is the page.</returns>
     public static string QueryWith(this HttpRequest request, string name, string? value)

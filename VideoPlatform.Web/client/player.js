@@ -1,21 +1,26 @@
-// The player: hls.js behind a video element, media-chrome's controls around it. media-chrome also remembers the volume.
+// The player: hls.js behind a video element, media-chrome's controls around it.
 import 'hls-video-element';
 import 'media-chrome';
 import 'media-chrome/menu';
 import { beacon } from './player/beacon.ts';
 import { chapters } from './player/chapters.ts';
+import { captions, speed } from './player/choices.ts';
 import { codecs } from './player/codecs.ts';
 import { cues } from './player/cues.ts';
 import { isEarly, seekable } from './player/early.ts';
 import { failures } from './player/failures.js';
 import { keys } from './player/keys.js';
 import { latency } from './player/latency.ts';
+import { menus } from './player/menus.ts';
 import { moments } from './player/moments.ts';
+import { nativeCaptions } from './player/native.ts';
 import { next } from './player/next.ts';
 import { position } from './player/position.js';
 import { quality } from './player/quality.js';
+import { remoteControl } from './player/remote.ts';
 import { statistics } from './player/statistics.js';
 import { token } from './player/token.ts';
+import { webkit } from './player/webkit.ts';
 
 /** Prepares players that are new on the page. */
 export function start() {
@@ -39,11 +44,18 @@ function prepare(player) {
   next(player, video);
   codecs(player, video);
   quality(player, video);
+  menus(player);
   cues(player, video);
+  captions(player, video);
+  nativeCaptions(player, video);
+  if (!isLive) speed(player, video);
   seekable(video);
-  latency(video);
+  latency(player, video);
   beacon(player, video);
-  if (video.autoplay) startsAlone(video, () => show('muted'));
+  const play = () => playAlone(video, () => show('muted'));
+  remoteControl(player, video, play);
+  if (video.autoplay) video.addEventListener('canplay', play, { once: true });
+  webkit(video);
 
   // Every load makes another hls.js. The parts above listen to it from its beginning, because a request can fail before the next event.
   let { api } = video;
@@ -65,6 +77,7 @@ function finish(player, video, reload) {
     const source = next.getAttribute('src');
     if (!isEarly(video.src) || isEarly(source)) return;
     video.replaceChildren(...next.children); // the storyboard
+    player.dataset.captions = next.parentElement.dataset.captions ?? '[]';
     reload(undefined, source);
   });
 }
@@ -81,17 +94,13 @@ function hints(element) {
 }
 
 /** Browsers refuse to start with sound as long as the visitor has done nothing on the page. */
-function startsAlone(video, onMuted) {
-  video.addEventListener(
-    'canplay',
-    () =>
-      video.play().catch(() => {
-        video.muted = true;
-        onMuted();
-        return video.play().catch(() => {});
-      }),
-    { once: true },
-  );
+function playAlone(video, onMuted) {
+  video.play().catch(({ name }) => {
+    if (name !== 'NotAllowedError') return;
+    video.muted = true;
+    onMuted();
+    video.play().catch(() => {});
+  });
 }
 
 start();

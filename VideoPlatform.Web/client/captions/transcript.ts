@@ -1,7 +1,8 @@
-// The transcript beside a player: marks the current cue, seeks on a click, and filters by words.
+// The transcript beside a player: has the captions' language, marks the current cue, seeks on a click, and filters by words.
 import { t } from '../texts.js';
 import { fetchCues, folded, plainOf, timeOf } from './cues.ts';
 import { partOf, videoOfPage } from './page.ts';
+import { inLanguage, shownIn } from './shown.ts';
 
 /** A longer track gets several cues in a row. */
 const maxRows = 5000;
@@ -31,6 +32,7 @@ export function start(root: HTMLElement): void {
   let shown: Row[] = [];
   let current: Row | undefined;
   let movedAt = -stayFor;
+  let captionLanguage: string | undefined;
 
   async function load() {
     const chosen = language.value;
@@ -88,6 +90,17 @@ export function start(root: HTMLElement): void {
     if (!list.matches(':focus-within')) makeTabStop(row);
   }
 
+  /** The reader can choose another language, until the captions change again. */
+  function followCaptions(): boolean {
+    const video = videoOfPage();
+    const wanted = video && shownIn(video)?.language;
+    if (!wanted || wanted === captionLanguage) return false;
+    captionLanguage = wanted;
+    const offered = [...language.options].map(({ value }) => ({ language: value }));
+    language.value = inLanguage(offered, [wanted])?.language ?? language.value;
+    return true;
+  }
+
   list.addEventListener('keydown', event => {
     const at = shown.findIndex(row => row.button === event.target);
     const row = shown[{ ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: shown.length - 1 }[event.key] ?? -1];
@@ -115,5 +128,7 @@ export function start(root: HTMLElement): void {
   };
   language.onchange = load;
   retry.onclick = load;
+  document.addEventListener('captionschange', () => root.isConnected && followCaptions() && load());
+  followCaptions();
   load();
 }

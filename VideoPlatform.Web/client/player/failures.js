@@ -1,3 +1,6 @@
+import { canPlay } from './native.ts';
+import { canSeek } from './webkit.ts';
+
 /**
  * Says in words why nothing plays, with a way to try again. hls.js has repeated its requests before it gives up. After an outage the player
  * goes on by itself, and says nothing as long as there is something to play.
@@ -10,6 +13,7 @@ export function failures(player, video) {
   const say = why => {
     for (const text of box.querySelectorAll('[data-why]')) text.hidden = text.dataset.why !== why;
     box.hidden = false;
+    if (why !== 'lost') player.dispatchEvent(new Event('failure'));
   };
   const reload = async (isWanted = !video.paused, source = undefined) => {
     goOnAt = video.currentTime || goOnAt; // 0 if the last attempt has loaded nothing
@@ -20,7 +24,8 @@ export function failures(player, video) {
       video.src = source; // loads it
       await new Promise(resolve => video.addEventListener('loadstart', resolve, { once: true }));
     } else await video.load(); // it stops a video that plays
-    if (isWanted) video.play().catch(() => {});
+    if (!canPlay(video)) say('unsupported');
+    else if (isWanted) video.play().catch(() => {});
   };
   const reconnect = api => {
     isCutOff = true;
@@ -33,7 +38,7 @@ export function failures(player, video) {
     }, 3000);
   };
 
-  video.addEventListener('loadedmetadata', () => {
+  video.addEventListener(canSeek, () => {
     if (goOnAt) video.currentTime = goOnAt;
     goOnAt = 0;
   });
@@ -61,5 +66,6 @@ export function failures(player, video) {
     reload(true);
     player.focus();
   });
+  if (!canPlay(video)) say('unsupported');
   return reload;
 }

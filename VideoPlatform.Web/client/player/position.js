@@ -1,5 +1,6 @@
 import { keep, keptAt } from '../kept.js';
 import { linkedMoment } from './moments.ts';
+import { canSeek } from './webkit.ts';
 
 const days = 90;
 const margin = 10; // seconds from the beginning and from the end in which a video starts from its beginning
@@ -9,7 +10,7 @@ export function position(video, key, onResumed) {
   forget();
   const kept = keptAt(key);
   video.addEventListener(
-    'loadedmetadata',
+    canSeek,
     () => {
       const linked = linkedMoment();
       if (linked < video.duration) video.currentTime = linked;
