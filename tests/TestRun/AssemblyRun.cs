@@ -11,13 +11,13 @@ internal enum Lane
     /// <summary>The quick tests, and a few of each slow kind.</summary>
     Usual,
 
-    /// <summary>Adds more of the slow kinds: unusual sources, kills, documented commands, one browser test. CI runs these.</summary>
+    /// <summary>Adds more of the slow kinds: unusual sources, kills, documented commands, three browsers. CI runs these.</summary>
     Thorough,
 
     /// <summary>Includes the long tests.</summary>
     Full,
 
-    /// <summary>Only the tests that need Chromium: the web client and hls.js.</summary>
+    /// <summary>Only the tests that need a browser: the web client and other players.</summary>
     Browser,
 
     /// <summary>Only the tests that take longest: searches for new faults, and runs that show slow growth.</summary>
@@ -111,6 +111,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
                 _ => Without(["Long", .. _withOwnLane]),
             },
             .. lane is Lane.Thorough or Lane.Browser ? [] : Without("BrowserSmoke"),
+            .. TestPrograms.HasGeckodriver ? [] : Without("Firefox"),
             .. TestPrograms.HasHelm ? [] : Without("Helm"),
             .. TestPrograms.HasMediaMtx ? [] : Without("MediaMtx"),
         ];

@@ -14,9 +14,9 @@ const string Help = """
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock.
                  Includes long ones. Those of --browser and --soak also need their option
       --thorough runs what CI runs: more unusual sources and kills, the commands in the documents, a sample with ffmpeg 5.1,
-                 and one test in Chromium
+                 and playback in Chromium, Firefox and WebKit
       --full     runs the long tests too; one to two hours
-      --browser  runs only the web client and hls.js, in Chromium
+      --browser  runs only the web client and other players, in these browsers
       --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade, a move; about an hour
       --containers  builds the images and runs the procedures of docs/deploy.md with Podman; about half an hour
       --stores   runs the store tests on MinIO, Ceph, SeaweedFS and under providers' limits; PgBouncer; a failover
@@ -74,6 +74,11 @@ if (!TestPrograms.HasHelm)
 if (!TestPrograms.HasMediaMtx)
 {
     Console.WriteLine("SRT and WHIP pushes are not tested. Installing MediaMTX needs micromamba.");
+}
+
+if (lane is Lane.Thorough or Lane.Browser && !TestPrograms.HasGeckodriver)
+{
+    Console.WriteLine("Firefox is not tested. Installing geckodriver needs micromamba.");
 }
 
 // Ctrl-C reaches the running assemblies too. No further assembly is started.

@@ -22,10 +22,14 @@ public static class TestPrograms
     public static bool HasMediaMtx =>
         !PinnedPrograms.PrefersDistribution && PinnedPrograms.PrefixOf(Repository.Root, "mediamtx") is not null;
 
+    public static bool HasGeckodriver =>
+        !PinnedPrograms.PrefersDistribution && PinnedPrograms.PrefixOf(Repository.Root, "geckodriver") is not null;
+
     [ModuleInitializer]
     [SuppressMessage("Usage", "CA2255", Justification = "Every test assembly loads this one to order its tests.")]
     internal static void PutOnPath()
     {
+        PinnedPrograms.Use(Repository.Root, "geckodriver");
         PinnedPrograms.Use(Repository.Root, "helm");
         PinnedPrograms.Use(Repository.Root, "mediamtx");
         PinnedPrograms.Use(Repository.Root, List);

@@ -1,0 +1,167 @@
+using System.Diagnostics;
+using EndToEnd.Tests.Live;
+using Testing.Media;
+
+namespace EndToEnd.Tests.Browser.Engines;
+
+public sealed class PlaybackTests(Platform platform)
+{
+    /// <summary>CI runs this beside other assemblies, so it waits only for states that last.</summary>
+    [Theory]
+    [Trait("Category", "BrowserSmoke")]
+    [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
+    public async Task An_upload_plays_to_its_end_with_captions_and_again_after_a_seek_in_another_rendition(Engine engine)
+    {
+        using var owner = await Account.NewAsync(platform);
+        var video = await Lectures.UploadAsync(platform, owner);
+        await using var watcher = await Watcher.OpenAsync(engine);
+        await watcher.GoAsync(platform, $"/watch/{video}");
+        await watcher.UntilAsync("video.readyState > 0 && isShown('media-captions-button')");
+        watcher.Click("media-captions-button");
+        await watcher.PlayAsync();
+        await watcher.UntilAsync("video.ended");
+        Assert.InRange(watcher.Evaluate<double>("secondsOf(video.played)"), 0.97 * Lectures.Seconds, Lectures.Seconds + 0.2);
+        Assert.Equal(360, watcher.Evaluate<int>("video.videoHeight"));
+
+        watcher.Click("media-time-range", share: 0.25);
+        await watcher.UntilAsync($"!video.seeking && Math.abs(video.currentTime - {Lectures.Seconds / 4}) < 0.5");
+        await watcher.UntilAsync("captions().activeCues[0].text === 'Good morning'");
+        await watcher.ChooseAsync("media-rendition-menu", "240p");
+        watcher.Click("media-control-bar media-play-button");
+        await watcher.UntilAsync("video.ended && video.videoHeight === 240");
+    }
+
+    /// <summary>Appends the segments without a player, which would hide holes by skipping them.</summary>
+    [Theory]
+    [Trait("Category", "Browser")]
+    [InlineData("5")]
+    [InlineData("24")]
+    [InlineData("25")]
+    [InlineData("30000/1001")]
+    [InlineData("60")]
+    [InlineData(Flashes.Variable)]
+    public async Task WebKit_buffers_every_rendition_in_one_range(string rate)
+    {
+        const string Append = """
+            const [address, type, done] = arguments, source = new MediaSource(), video = document.createElement('video');
+            Object.assign(video, { disableRemotePlayback: true, src: URL.createObjectURL(source) });
+            source.onsourceopen = async () => {
+              const buffer = source.addSourceBuffer(`video/mp4; codecs="${type}"`);
+              for (const [name] of (await (await fetch(address)).text()).matchAll(/\.\.\/segment\/[^"\n]+/g)) {
+                buffer.appendBuffer(await (await fetch(new URL(name, address))).arrayBuffer());
+                await new Promise(resolve => (buffer.onupdateend = resolve));
+              }
+              done(Array.from(buffer.buffered, (_, i) => `${buffer.buffered.start(i)} ${buffer.buffered.end(i)}`).join(' '));
+            };
+            document.body.append(video);
+            """;
+        var video = await platform.Http.UploadAsync(await Flashes.MakeAsync(rate, size: "640x360"));
+        await platform.EndsAsync(video, "READY");
+        var hls = await HlsVideo.OpenAsync(platform.ManifestOf(video));
+        HlsChecks.CheckTiming(hls);
+        await using var watcher = await Watcher.OpenAsync(Engine.WebKit);
+        await watcher.VisitAsync(platform, "<body>");
+        Assert.Equal(2, hls.Video.Count());
+        Assert.All(hls.Video, track =>
+        {
+            var ranges = $"{watcher.Browser.ExecuteAsyncScript(Append, $"{track.Playlist}", track.Attributes["CODECS"].Split(',')[0])}";
+            Assert.Equal([0, track.Seconds], ranges.Split(' ').Select(double.Parse), (a, b) => Math.Abs(a - b) < 0.11);
+        });
+    }
+
+    [Theory]
+    [Trait("Category", "Browser")]
+    [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
+    public async Task A_private_video_plays_from_a_linked_moment_with_its_captions_only_by_a_token(Engine engine)
+    {
+        using var owner = await Account.NewAsync(platform);
+        var video = await Lectures.UploadAsync(platform, owner);
+        await Lectures.MakePrivateAsync(owner, video);
+        var token = (await owner.PostAsync($"/api/v1/videos/{video}/playback-tokens", new { })).GetProperty("token");
+        await using var watcher = await Watcher.OpenAsync(engine);
+        await watcher.GoAsync(platform, $"/watch/{video}");
+        await watcher.UntilAsync("!video && document.body.innerText.includes('Not found')");
+        await watcher.GoAsync(platform, $"/watch/{video}?token={token}&t=5");
+        await watcher.UntilAsync("video.currentTime === 5 && !video.seeking");
+        await watcher.PlayAsync();
+        watcher.Click("media-captions-button");
+        await watcher.UntilAsync("captions().cues[0].text === 'Good morning' && video.ended");
+    }
+
+    [Theory]
+    [Trait("Category", "Browser")]
+    [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
+    public async Task A_broadcast_with_B_frames_plays_without_holes(Engine engine)
+    {
+        await using var live = await LiveAsync(engine, "normal");
+        await live.Watcher.UntilAsync("secondsOf(video.played) > 8");
+        Assert.Equal(1, live.Watcher.Evaluate<int>("video.buffered.length"));
+    }
+
+    [Theory]
+    [Trait("Category", "Browser")]
+    [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
+    public async Task Low_latency_returns_to_the_edge_after_a_stall_but_not_after_a_pause(Engine engine)
+    {
+        const string Behind = "video.api.liveSyncPosition - video.currentTime";
+        await using var live = await LiveAsync(engine, "low");
+        var watcher = live.Watcher;
+        await watcher.UntilAsync($"secondsOf(video.played) > 3 && video.api.latestLevelDetails.partTarget && {Behind} < 1");
+
+        TaskCompletionSource stall = new();
+        live.Network.Hold(stall.Task);
+        await watcher.UntilAsync("video.api.latestLevelDetails.age > 8");
+        var stalledAt = watcher.Evaluate<double>("video.currentTime");
+        stall.SetResult();
+        await watcher.UntilAsync($"video.currentTime > {stalledAt} + 7 && !video.seeking && video.api.latency < 4", seconds: 15);
+
+        watcher.Click("media-control-bar media-play-button");
+        await watcher.UntilAsync($"video.paused && {Behind} > 4");
+        var pausedAt = watcher.Evaluate<double>("video.currentTime");
+        watcher.Click("media-control-bar media-play-button");
+        await watcher.UntilAsync($"video.currentTime > {pausedAt} + 1");
+        Assert.True(watcher.Evaluate<double>(Behind) > 3);
+    }
+
+    /// <summary>Starts a broadcast that is passed through, and watches it through a network that can be stopped.</summary>
+    private async Task<Watched> LiveAsync(Engine engine, string latency)
+    {
+        using var owner = await Account.NewAsync(platform);
+        var stream = await TestStream.ProvisionedAsync(platform, owner, metadata: new { latency });
+        var watcher = await Watcher.OpenAsync(engine);
+        Watched live = new(watcher, Push(await stream.PushUrlAsync()), new("127.0.0.1", platform.Http.BaseAddress!.Port));
+        try
+        {
+            await stream.StatusAsync("LIVE", Timely.Within(60));
+            await watcher.Browser.Navigate().GoToUrlAsync($"http://127.0.0.1:{live.Network.Port}/live/{stream.Id}");
+            return live;
+        }
+        catch
+        {
+            await live.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>Sends B-frames, as OBS does.</summary>
+    private static Process Push(string url) =>
+        Process.Start(
+            "ffmpeg",
+            [
+                .. "-nostdin -v fatal -re".Split(' '),
+                .. Sources.Inputs(Sources.Picture("30", 180), Sources.Sine(180)),
+                .. $"-c:v libx264 -preset superfast -bf 3 -g 60 -pix_fmt yuv420p -c:a aac -f flv {url}".Split(' '),
+            ]
+        );
+
+    private sealed record Watched(Watcher Watcher, Process Encoder, TcpProxy Network) : IAsyncDisposable
+    {
+        public async ValueTask DisposeAsync()
+        {
+            await Watcher.DisposeAsync();
+            Encoder.Kill();
+            Encoder.Dispose();
+            await Network.DisposeAsync();
+        }
+    }
+}
