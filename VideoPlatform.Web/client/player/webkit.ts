@@ -9,11 +9,31 @@ const isWebKitGtk = isWebKit && navigator.userAgent.includes('Linux');
 export const canSeek = isWebKitGtk ? 'loadeddata' : 'loadedmetadata';
 
 export function webkit(video: HTMLVideoElement): void {
-  // WebKitGTK can pause a video that was started before its first seek has ended. The player starts it at canplay anyway.
-  if (isWebKitGtk) video.autoplay = false;
+  if (isWebKitGtk) keepPlaying(video);
+  if (isWebKit && self.origin === 'null') attachInSandbox(video);
+}
 
-  // In a sandboxed frame, WebKit refuses the address that hls.js makes for its MediaSource, but takes the object.
-  if (!isWebKit || self.origin !== 'null') return;
+/** WebKitGTK often pauses by itself just after it has started or resumed, and does not always go on. */
+function keepPlaying(video: HTMLVideoElement): void {
+  const withinMilliseconds = 1000;
+  const pause = video.pause.bind(video);
+  let startedAt = Number.NEGATIVE_INFINITY;
+  video.pause = () => {
+    startedAt = Number.NEGATIVE_INFINITY;
+    pause();
+  };
+  video.addEventListener('playing', () => {
+    if (!video.paused) startedAt = performance.now();
+  });
+  video.addEventListener('pause', () => {
+    const since = startedAt;
+    if (performance.now() - since > withinMilliseconds) return;
+    setTimeout(() => since === startedAt && video.paused && !video.ended && video.play().catch(() => {}), withinMilliseconds / 4);
+  });
+}
+
+/** In a sandboxed frame, WebKit refuses the address that hls.js makes for its MediaSource, but takes the object. */
+function attachInSandbox(video: HTMLVideoElement): void {
   video.addEventListener('hls', event => {
     const api = (event as CustomEvent<Hls>).detail;
     api.on('hlsMediaAttaching' as Events.MEDIA_ATTACHING, (_, { media }) => {

@@ -42,13 +42,7 @@ internal sealed class EngineDriver : IAsyncDisposable
         Uri address = new($"http://127.0.0.1:{port}");
         using var http = LocalClient.Create(address);
         await Poll.UntilAsync(IsListeningAsync, Timely.Within(30), $"the driver of {engine}");
-        _session = new(
-            address,
-            OptionsOf(engine).ToCapabilities(),
-            Timely.Within(
-                8 /*DEV*/
-            )
-        );
+        _session = new(address, OptionsOf(engine).ToCapabilities(), Timely.Within(30));
         _session.Manage().Timeouts().AsynchronousJavaScript = Timely.Within(60);
 
         async Task<bool> IsListeningAsync()
