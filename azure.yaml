@@ -1,4 +1,4 @@
-# azd up: deploys the services to Azure Container Apps, with stores of your own. It has not been run: see docs/azure.md.
+# azd up: deploys the services to Azure Container Apps, with stores of your own. It has not been run: see docs/administering/azure.md.
 name: videoplatform
 services:
   app:

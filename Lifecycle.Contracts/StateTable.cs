@@ -11,7 +11,7 @@ public sealed record Transition<TState, TTrigger>(TState? From, TTrigger Trigger
 
 /// <summary>
 /// Defines all states and transitions of one kind of entity. Code changes states only through <see cref="Next"/>. Tests compare
-/// docs/lifecycle.md and the schema's check constraints with this table.
+/// docs/developing/lifecycle.md and the schema's check constraints with this table.
 /// </summary>
 public sealed class StateTable<TState, TTrigger>
     where TState : struct, Enum

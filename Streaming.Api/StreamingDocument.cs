@@ -15,7 +15,7 @@ public sealed class StreamingDocument() : ApiDocument("Playback", "1.0.0", JsonN
 
     internal static ParameterDoc Token { get; } = new("token", "query", "A playback token, for a private video or live stream.");
 
-    protected override string Description => "For developers of players. docs/playback.md has more details.";
+    protected override string Description => "For developers of players. docs/integrating/playback.md has more details.";
 
     protected override ParameterDoc PathParameter(string name) => new(name, "path", _inPaths[name]);
 

@@ -11,7 +11,7 @@ var builder = DistributedApplication.CreateBuilder(RunOptions.Parse(args));
 builder.PrepareRun();
 builder.PrepareAzure();
 
-// A connection string replaces each bundled server: docs/stores.md.
+// A connection string replaces each bundled server: docs/administering/stores.md.
 var (videodb, storagedb) = builder.AddDatabases();
 var migrations = builder.AddMigrations(videodb, storagedb);
 var messaging = builder.AddMessaging();

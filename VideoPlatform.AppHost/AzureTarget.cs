@@ -1,6 +1,6 @@
 namespace VideoPlatform.AppHost;
 
-/// <summary>The manifest for azd: the part of the platform that Azure Container Apps can run (docs/azure.md).</summary>
+/// <summary>The manifest for azd: the part of the platform that Azure Container Apps can run (docs/administering/azure.md).</summary>
 internal static class AzureTarget
 {
     /// <summary>Container Apps also uses the shared address space (RFC 6598).</summary>

@@ -3,7 +3,9 @@ using VideoPlatform.AppHost.Servers;
 
 namespace VideoPlatform.AppHost;
 
-/// <summary>The optional server for SRT and WHIP (docs/protocols.md). The ingest decides what it allows, and reads from it.</summary>
+/// <summary>
+/// The optional server for SRT and WHIP (docs/broadcasting/protocols.md). The ingest decides what it allows, and reads from it.
+/// </summary>
 internal static class MediaMtxServer
 {
     public const string Name = "mediamtx";

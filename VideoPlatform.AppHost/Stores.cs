@@ -5,7 +5,9 @@ using VideoPlatform.AppHost.State;
 
 namespace VideoPlatform.AppHost;
 
-/// <summary>Adds Postgres, RabbitMQ and S3: each as a bundled server, or as a connection string to the user's (docs/stores.md).</summary>
+/// <summary>
+/// Adds Postgres, RabbitMQ and S3: each as a bundled server, or as a connection string to the user's (docs/administering/stores.md).
+/// </summary>
 internal static class Stores
 {
     /// <summary>Publishes parameters instead of the three servers. In a run, each connection string replaces its server.</summary>
@@ -108,7 +110,8 @@ internal static class Stores
     [SuppressMessage("Design", "MA0054", Justification = "The caught exception can quote the password.")]
     private static NpgsqlConnectionStringBuilder ParsePostgres(string text)
     {
-        const string Form = "ConnectionStrings:postgres must have the form Host=...;Username=...;Password=... See docs/stores.md.";
+        const string Form =
+            "ConnectionStrings:postgres must have the form Host=...;Username=...;Password=... See docs/administering/stores.md.";
         try
         {
             NpgsqlConnectionStringBuilder given = new(text);

@@ -11,7 +11,7 @@ public sealed record Problem(string Code, int Status, string Title)
     public bool IsTemporary { get; init; } = Status is Status423Locked or Status429TooManyRequests or Status503ServiceUnavailable;
 }
 
-/// <summary>Defines all problems. A test compares them with docs/errors.md.</summary>
+/// <summary>Defines all problems. A test compares them with docs/integrating/errors.md.</summary>
 public static class Problems
 {
     public static readonly Problem NoFile = new(

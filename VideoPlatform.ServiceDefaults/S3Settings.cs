@@ -5,7 +5,9 @@ using Amazon.S3;
 
 namespace VideoPlatform.ServiceDefaults;
 
-/// <summary>Reads the connection string of an S3 store, which docs/stores.md describes. No message quotes it: it has secrets.</summary>
+/// <summary>
+/// Reads the connection string of an S3 store, which docs/administering/stores.md describes. No message quotes it: it has secrets.
+/// </summary>
 public sealed class S3Settings
 {
     private readonly DbConnectionStringBuilder _parts = [];
@@ -73,7 +75,7 @@ public sealed class S3Settings
         return _keys is null ? new(config) : new(_keys, config);
     }
 
-    private static FormatException Wrong(string rule) => new($"The S3 connection string {rule} See docs/stores.md.");
+    private static FormatException Wrong(string rule) => new($"The S3 connection string {rule} See docs/administering/stores.md.");
 
     private string? Value(string name) => _parts.TryGetValue(name, out var given) ? (string)given : null;
 

@@ -1,6 +1,6 @@
 # What the platform runs on one server, for Docker Compose and podman-compose. deploy/start sets up .env and starts it.
 # Made from the AppHost's manifest. To renew it after a change: UPDATE_MANIFEST=1 ./test The_manifest_is_the_reviewed_one
-# Settings of docs/settings.md go into settings.env, limits and replicas into .env: WEB_MEMORY=1g, WEB_REPLICAS=2.
+# Settings of docs/administering/settings.md go into settings.env, limits and replicas into .env: WEB_MEMORY=1g, WEB_REPLICAS=2.
 
 x-any: &any
   restart: always

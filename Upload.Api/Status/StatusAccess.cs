@@ -9,7 +9,7 @@ namespace Upload.Api.Status;
 /// </summary>
 internal sealed class StatusAccess(PlaybackAccess playback, UploadTokens uploads)
 {
-    /// <summary>For docs/security.md.</summary>
+    /// <summary>For docs/administering/security.md.</summary>
     public static RouteAccess Who { get; } = new("anybody; of a private video only its owner, or with a token");
 
     /// <param name="token">From the address, because the EventSource and WebSocket of a browser cannot send headers.</param>

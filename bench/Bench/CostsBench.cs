@@ -4,7 +4,7 @@ using VideoPlatform.Data;
 
 namespace Bench;
 
-/// <summary>Counts the CPU time, statements and bytes of an upload and of playback, for docs/sizing.md.</summary>
+/// <summary>Counts the CPU time, statements and bytes of an upload and of playback, for docs/administering/sizing.md.</summary>
 internal static class CostsBench
 {
     private static readonly string[] _resources =

@@ -1,4 +1,4 @@
-# For a Prometheus in the network of deploy/compose.yaml, with Metrics__Port=9464 in settings.env: docs/alerts.md.
+# For a Prometheus in the network of deploy/compose.yaml, with Metrics__Port=9464 in settings.env: docs/administering/alerts.md.
 global:
   scrape_interval: 30s
   evaluation_interval: 30s

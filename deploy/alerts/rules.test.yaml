@@ -14,7 +14,7 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: A task has waited for a worker for more than 15 minutes.
-              runbook: docs/runbook.md#videoplatformqueueold
+              runbook: docs/administering/runbook.md#videoplatformqueueold
       - { alertname: VideoPlatformQueueOld, eval_time: 40m, exp_alerts: [] }
 
   - interval: 1m
@@ -29,7 +29,7 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: A video has made no progress for an hour.
-              runbook: docs/runbook.md#videoplatformvideosstuck
+              runbook: docs/administering/runbook.md#videoplatformvideosstuck
       - { alertname: VideoPlatformVideosStuck, eval_time: 40m, exp_alerts: [] }
 
   - interval: 1m
@@ -44,7 +44,7 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: A job is in the dead letter queue.
-              runbook: docs/runbook.md#videoplatformdeadletters
+              runbook: docs/administering/runbook.md#videoplatformdeadletters
       - { alertname: VideoPlatformDeadLetters, eval_time: 40m, exp_alerts: [] }
 
   - interval: 1m
@@ -59,7 +59,7 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: A message has waited for RabbitMQ for more than 5 minutes.
-              runbook: docs/runbook.md#videoplatformoutboxold
+              runbook: docs/administering/runbook.md#videoplatformoutboxold
       - { alertname: VideoPlatformOutboxOld, eval_time: 40m, exp_alerts: [] }
 
   - interval: 1m
@@ -74,7 +74,7 @@ tests:
           - exp_labels: { severity: warning, instance: a, folder: /data }
             exp_annotations:
               summary: Less than 15 % of the disk of /data is free at a.
-              runbook: docs/runbook.md#videoplatformdisklow
+              runbook: docs/administering/runbook.md#videoplatformdisklow
       - { alertname: VideoPlatformDiskLow, eval_time: 40m, exp_alerts: [] }
 
   - interval: 1m
@@ -89,7 +89,7 @@ tests:
           - exp_labels: { severity: critical, instance: a, folder: /data }
             exp_annotations:
               summary: Less than 5 % of the disk of /data is free at a.
-              runbook: docs/runbook.md#videoplatformdiskfull
+              runbook: docs/administering/runbook.md#videoplatformdiskfull
       - { alertname: VideoPlatformDiskFull, eval_time: 40m, exp_alerts: [] }
 
   - interval: 1m
@@ -104,7 +104,7 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: The last backup failed.
-              runbook: docs/runbook.md#videoplatformbackupfailed
+              runbook: docs/administering/runbook.md#videoplatformbackupfailed
       - { alertname: VideoPlatformBackupFailed, eval_time: 40m, exp_alerts: [] }
 
   - interval: 1m
@@ -119,7 +119,7 @@ tests:
           - exp_labels: { severity: critical }
             exp_annotations:
               summary: No backup has succeeded for 36 hours.
-              runbook: docs/runbook.md#videoplatformbackupold
+              runbook: docs/administering/runbook.md#videoplatformbackupold
       - { alertname: VideoPlatformBackupOld, eval_time: 40m, exp_alerts: [] }
 
   - interval: 1m
@@ -134,7 +134,7 @@ tests:
           - exp_labels: { severity: warning, instance: a, job: videoplatform }
             exp_annotations:
               summary: a cannot be scraped.
-              runbook: docs/runbook.md#videoplatformservicedown
+              runbook: docs/administering/runbook.md#videoplatformservicedown
       - { alertname: VideoPlatformServiceDown, eval_time: 40m, exp_alerts: [] }
 
   - interval: 1m
@@ -149,5 +149,5 @@ tests:
           - exp_labels: { severity: critical }
             exp_annotations:
               summary: No Upload.Api reports the state of the platform.
-              runbook: docs/runbook.md#videoplatformmetricsmissing
+              runbook: docs/administering/runbook.md#videoplatformmetricsmissing
       - { alertname: VideoPlatformMetricsMissing, eval_time: 40m, exp_alerts: [] }

@@ -2,7 +2,7 @@ using System.Runtime.Versioning;
 
 namespace VideoPlatform.Portability;
 
-/// <summary>Decides between the operating system's own calls and their portable fallbacks (docs/systems.md).</summary>
+/// <summary>Decides between the operating system's own calls and their portable fallbacks (docs/administering/systems.md).</summary>
 public static class HostSystem
 {
     /// <summary>With the value 1, a process uses every fallback. For tests only: it turns off ffmpeg's sandbox and file modes.</summary>

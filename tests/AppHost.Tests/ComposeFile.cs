@@ -70,7 +70,7 @@ internal sealed partial class ComposeFile(JsonNode manifest)
             """
             # What the platform runs on one server, for Docker Compose and podman-compose. deploy/start sets up .env and starts it.
             # Made from the AppHost's manifest. To renew it after a change: UPDATE_MANIFEST=1 ./test The_manifest_is_the_reviewed_one
-            # Settings of docs/settings.md go into settings.env, limits and replicas into .env: WEB_MEMORY=1g, WEB_REPLICAS=2.
+            # Settings of docs/administering/settings.md go into settings.env, limits and replicas into .env: WEB_MEMORY=1g, WEB_REPLICAS=2.
 
             x-any: &any
               restart: always
@@ -156,12 +156,12 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         StringBuilder text = new(
             """
             # Copied into .env by deploy/start, which generates what is empty. Secrets consist of letters and digits.
-            # Optional: MAIL_PASSWORD, OIDC_CLIENT_SECRET, TRANSCRIPTION_API_KEY, and your own servers (docs/stores.md):
+            # Optional: MAIL_PASSWORD, OIDC_CLIENT_SECRET, TRANSCRIPTION_API_KEY, and your own servers (docs/administering/stores.md):
             # POSTGRES_SERVER='Host=...;SSL Mode=VerifyFull'
             # POSTGRES_ACCOUNT='Username=...;Password=...'
             # MESSAGING_CONNECTION='amqps://USER:PASSWORD@HOST/VHOST'
             # STORAGE_CONNECTION='Endpoint=https://...;Region=...;Bucket=...;AccessKey=...;SecretKey=...'
-            # For RTMPS, and for SRT, WHIP and broadcasts from a browser (docs/protocols.md):
+            # For RTMPS, and for SRT, WHIP and broadcasts from a browser (docs/broadcasting/protocols.md):
             # RTMPS_PORT=1936
             # MEDIAMTX_HOST=video.example.com
             HTTPS_PORT=443

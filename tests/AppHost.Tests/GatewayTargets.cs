@@ -165,7 +165,9 @@ public sealed partial class GatewayTargets(GatewayFixture gateway) : IClassFixtu
         Assert.DoesNotContain(gateway.Seen, seen => seen.Request.EndsWith(path, StringComparison.Ordinal));
     }
 
-    /// <summary>Checks the last column in docs/security.md: a published route reaches its service, every other one is 404.</summary>
+    /// <summary>
+    /// Checks the last column in docs/administering/security.md: a published route reaches its service, every other one is 404.
+    /// </summary>
     [Fact]
     public async Task What_the_table_of_routes_publishes_answers_and_nothing_else_does()
     {

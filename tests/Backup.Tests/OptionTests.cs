@@ -4,7 +4,7 @@ using VideoPlatform.Backup;
 
 namespace Backup.Tests;
 
-/// <summary>The options that docs/backup.md describes.</summary>
+/// <summary>The options that docs/administering/backup.md describes.</summary>
 public sealed class OptionTests(Servers servers)
 {
     [Fact]

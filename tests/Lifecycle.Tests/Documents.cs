@@ -17,7 +17,7 @@ public sealed partial class Documents
     [Fact]
     public void Lifecycle_md_holds_the_tables_as_they_are()
     {
-        var document = File.ReadAllText(Repository.PathOf("docs/lifecycle.md"));
+        var document = File.ReadAllText(Repository.PathOf("docs/developing/lifecycle.md"));
         Assert.Contains(Render(VideoLifecycle.Table), document, StringComparison.Ordinal);
         Assert.Contains(Render(JobLifecycle.Table), document, StringComparison.Ordinal);
         Assert.Contains(Render(TaskLifecycle.Table), document, StringComparison.Ordinal);
@@ -30,7 +30,7 @@ public sealed partial class Documents
     [Fact]
     public void Errors_md_lists_every_problem()
     {
-        var document = File.ReadAllText(Repository.PathOf("docs/errors.md"));
+        var document = File.ReadAllText(Repository.PathOf("docs/integrating/errors.md"));
         foreach (var problem in typeof(Problems).GetFields().Select(field => field.GetValue(null)).OfType<Problem>())
         {
             Assert.Contains($"| {problem.Status} | `{problem.Code}` | {problem.Title} |", document, StringComparison.Ordinal);
@@ -53,7 +53,7 @@ public sealed partial class Documents
             monitoring: metricsInterval healthCheckInterval
             webhooks: maxRetries timeout
             """;
-        var document = File.ReadAllText(Repository.PathOf("docs/settings.md"));
+        var document = File.ReadAllText(Repository.PathOf("docs/administering/settings.md"));
         foreach (var line in Keys.Split('\n', StringSplitOptions.TrimEntries))
         {
             var section = line.Split(": ")[0];
@@ -117,8 +117,8 @@ public sealed partial class Documents
         }
 
         Assert.True(
-            File.ReadAllText(Repository.PathOf("docs/architecture.md")).Contains($"{picture}```", StringComparison.Ordinal),
-            $"If the references are meant to be as they are, put this picture into docs/architecture.md:\n{picture}```"
+            File.ReadAllText(Repository.PathOf("docs/developing/architecture.md")).Contains($"{picture}```", StringComparison.Ordinal),
+            $"If the references are meant to be as they are, put this picture into docs/developing/architecture.md:\n{picture}```"
         );
     }
 

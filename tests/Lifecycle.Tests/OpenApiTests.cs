@@ -26,7 +26,7 @@ public sealed class OpenApiTests(SharedStore shared) : IClassFixture<SharedStore
     public async Task The_committed_document_is_the_one_that_is_served() =>
         await CheckAsync("docs/openapi/upload-api.json", await _host.Http.GetStringAsync("/api/v1/openapi.json", Ct));
 
-    /// <summary>docs/security.md lists every route that the gateway publishes.</summary>
+    /// <summary>docs/administering/security.md lists every route that the gateway publishes.</summary>
     [Fact]
     public async Task The_gateway_s_document_has_all_that_it_publishes()
     {
@@ -116,7 +116,7 @@ public sealed class OpenApiTests(SharedStore shared) : IClassFixture<SharedStore
     public void Every_webhook_event_has_an_example_and_a_row_in_the_lifecycle()
     {
         var events = typeof(WebhookEvents).GetFields().Select(field => (string)field.GetValue(null)!).ToList();
-        var lifecycle = File.ReadAllText(Repository.PathOf("docs/lifecycle.md"));
+        var lifecycle = File.ReadAllText(Repository.PathOf("docs/developing/lifecycle.md"));
 
         Assert.Equal(events.Order(), WebhookEventDocs.All.Select(sent => sent.Name).Order());
         Assert.All(events, name => Assert.Contains($"`{name}`", lifecycle, StringComparison.Ordinal));

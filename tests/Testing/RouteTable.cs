@@ -12,8 +12,8 @@ namespace Testing;
 public sealed record RouteRow(string Service, string Method, string Path, string Who, string Published);
 
 /// <summary>
-/// The table in docs/security.md: every route of every service, who may use it, and whether the gateway publishes it. The tests of the
-/// services and of the gateway compare it to the real routes. With <c>UPDATE_ROUTES=1</c> they update it.
+/// The table in docs/administering/security.md: every route of every service, who may use it, and whether the gateway publishes it. The
+/// tests of the services and of the gateway compare it to the real routes. With <c>UPDATE_ROUTES=1</c> they update it.
 /// </summary>
 public static class RouteTable
 {
@@ -24,7 +24,7 @@ public static class RouteTable
 
     public static bool IsRenewed { get; } = Environment.GetEnvironmentVariable("UPDATE_ROUTES") == "1";
 
-    private static string Document => Repository.PathOf("docs/security.md");
+    private static string Document => Repository.PathOf("docs/administering/security.md");
 
     public static IReadOnlyList<RouteRow> Read()
     {

@@ -1,4 +1,5 @@
-// Backs up, restores and verifies a platform: scripts/backup, scripts/restore and scripts/verify start it. See docs/backup.md.
+// Backs up, restores and verifies a platform: scripts/backup, scripts/restore and scripts/verify start it. See
+// docs/administering/backup.md.
 using System.Runtime.InteropServices;
 using Microsoft.Extensions.Configuration;
 using VideoPlatform.Backup;

@@ -12,7 +12,7 @@ using var logs = LoggerFactory.Create(logging =>
 );
 string Required(string setting) =>
     configuration[setting]
-    ?? throw new InvalidOperationException($"{setting} is not set. Start the platform with ./run, or see docs/settings.md.");
+    ?? throw new InvalidOperationException($"{setting} is not set. Start the platform with ./run, or see docs/administering/settings.md.");
 
 foreach (var database in PlatformDatabase.All)
 {

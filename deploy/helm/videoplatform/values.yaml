@@ -1,4 +1,4 @@
-# The guide is docs/kubernetes.md.
+# The guide is docs/administering/kubernetes.md.
 
 # IMAGES and VERSION of deploy/build. Give each build its own tag: only a changed tag replaces the pods.
 images:
@@ -11,7 +11,7 @@ images:
 publicUrl: http://localhost:8080
 ingestUrl: rtmp://localhost:1935/live
 
-# RTMPS on port 1936 of the ingest's Service, if tlsSecret names a Secret of type kubernetes.io/tls. See docs/protocols.md.
+# RTMPS on port 1936 of the ingest's Service, if tlsSecret names a Secret of type kubernetes.io/tls. See docs/broadcasting/protocols.md.
 rtmps:
   tlsSecret: ""
   url: rtmps://localhost:1936/live
@@ -26,7 +26,8 @@ mediamtx:
 adminEmail: admin@localhost
 registration: invite
 
-# Settings of docs/settings.md for all services, as in Uploads__MaxBytes: 1073741824. $(KEY) stands for that key of the Secret.
+# Settings of docs/administering/settings.md for all services, as in Uploads__MaxBytes: 1073741824. $(KEY) stands for that key of the
+# Secret.
 # Idle workers optimise watched videos, unless Encoding__Optimize is "off" (with the quotes).
 settings: {}
 

@@ -21,7 +21,7 @@ internal static class AnalyticsRoutes
 
     public static void MapAnalytics(this IEndpointRouteBuilder routes) =>
         routes
-            .Tagged("Viewing figures", "Sums of what players report. docs/analytics.md describes them.")
+            .Tagged("Viewing figures", "Sums of what players report. docs/using/analytics.md describes them.")
             .MapGet("/api/v1/videos/{videoId}/analytics", GetAsync)
             .RequireAuthorization()
             .Describe("getAnalytics", "Views, watch time, retention, start time and rebuffering")

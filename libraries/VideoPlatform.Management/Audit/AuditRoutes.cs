@@ -28,7 +28,7 @@ internal static class AuditRoutes
 
     public static void MapAudit(this IEndpointRouteBuilder routes) =>
         routes
-            .Tagged("Audit log", "Who changed what, when and from where. docs/audit.md lists the actions.")
+            .Tagged("Audit log", "Who changed what, when and from where. docs/administering/audit.md lists the actions.")
             .MapGet("/api/v1/audit", ListAsync)
             .RequireAuthorization(AccountAuthentication.AdminOnly)
             .Describe("listAuditEntries", "List the audit log, newest first")

@@ -21,7 +21,7 @@ internal static class DownloadRoutes
     public static void MapDownloads(this IEndpointRouteBuilder routes)
     {
         var video = routes
-            .Tagged("Downloads", "A video as a file. docs/import-export.md describes them.")
+            .Tagged("Downloads", "A video as a file. docs/using/import-export.md describes them.")
             .MapGroup("/api/v1/videos/{videoId}")
             .IsDataPlane();
         video

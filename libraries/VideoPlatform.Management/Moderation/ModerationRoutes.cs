@@ -19,7 +19,7 @@ internal static class ModerationRoutes
 
     public static void MapModeration(this IEndpointRouteBuilder routes)
     {
-        routes = routes.Tagged("Moderation", "Reports, takedowns and transfers. docs/moderation.md describes them.");
+        routes = routes.Tagged("Moderation", "Reports, takedowns and transfers. docs/administering/moderation.md describes them.");
         var admins = routes.MapGroup("/api/v1").RequireAuthorization(AccountAuthentication.AdminOnly);
         admins
             .MapPost("/videos/{videoId}/takedown", TakeVideoDownAsync)

@@ -78,7 +78,7 @@ internal static class PlaybackRoutes
             .WithExample("""{"broadcasts":[{"id":"launch-2026","title":"The launch","live_at":"2026-11-21T18:00:00Z","viewers":12}]}""");
         routes = routes.Tagged(
             "Private playback",
-            "Tokens for the viewers of private videos, and the keys that sign them. docs/playback.md describes the tokens."
+            "Tokens for the viewers of private videos, and the keys that sign them. docs/integrating/playback.md describes the tokens."
         );
         routes
             .MapPost("/api/v1/videos/{videoId}/playback-tokens", IssueAsync)

@@ -19,7 +19,7 @@ internal static class PlaylistRoutes
 
     public static void MapPlaylists(this IEndpointRouteBuilder routes)
     {
-        routes = routes.Tagged("Playlists", "Ordered lists of an account's videos. docs/courses.md describes them.");
+        routes = routes.Tagged("Playlists", "Ordered lists of an account's videos. docs/using/courses.md describes them.");
         var own = routes.MapGroup("/api/v1/playlists").RequireAuthorization();
         own.MapPost("/", CreateAsync)
             .Describe("createPlaylist", "Create a playlist")

@@ -31,7 +31,10 @@ internal static class ShareLinkRoutes
 
     public static void MapShareLinks(this IEndpointRouteBuilder routes)
     {
-        routes = routes.Tagged("Share links", "Links that open a private playlist or video for months. docs/courses.md describes them.");
+        routes = routes.Tagged(
+            "Share links",
+            "Links that open a private playlist or video for months. docs/using/courses.md describes them."
+        );
         var own = routes.MapGroup("/api/v1/share-links").RequireAuthorization();
         own.MapPost("/", CreateAsync)
             .Describe("createShareLink", "Create a share link")

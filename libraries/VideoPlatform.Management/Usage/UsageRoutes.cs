@@ -40,7 +40,7 @@ internal static class UsageRoutes
 
     public static void MapUsage(this IEndpointRouteBuilder routes)
     {
-        routes = routes.Tagged("Usage", "Stored bytes and storage quotas. docs/usage.md describes them.");
+        routes = routes.Tagged("Usage", "Stored bytes and storage quotas. docs/administering/usage.md describes them.");
         routes
             .MapGet("/api/v1/usage", GetAsync)
             .RequireAuthorization()

@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace AppHost.Tests.Deployments;
 
-/// <summary>Builds the images, and installs the platform as docs/deploy.md says: from a copy of deploy/, on free loopback ports.</summary>
+/// <summary>
+/// Builds the images, and installs the platform as docs/administering/deploy.md says: from a copy of deploy/, on free loopback ports.
+/// </summary>
 /// <remarks>ENGINE chooses Docker or Podman, as for the scripts. With REUSE_IMAGES=1, the images with the tag "test" must exist.</remarks>
 public sealed partial class ComposeStack : IAsyncLifetime
 {

@@ -3,8 +3,8 @@ using System.Net;
 namespace AppHost.Tests.Deployments;
 
 /// <summary>
-/// Carries out the procedures of docs/deploy.md. The containers are those of the deployment manifest, because <see cref="ComposeFile"/>
-/// makes compose.yaml from nothing else.
+/// Carries out the procedures of docs/administering/deploy.md. The containers are those of the deployment manifest, because
+/// <see cref="ComposeFile"/> makes compose.yaml from nothing else.
 /// </summary>
 [Trait("Category", "Containers")]
 public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStack>, IAsyncLifetime

@@ -37,7 +37,8 @@ public sealed class MovedPlatformTests : IDisposable
         );
         var backup = await BackUpAsync(clip);
 
-        // The new platform has the old one's secrets, as docs/backup.md says. Its services run while their databases are replaced.
+        // The new platform has the old one's secrets, as docs/administering/backup.md says. Its services run while their databases are
+        // replaced.
         await using var target = await WholePlatform.StartAsync($"--Parameters:account-secret={backup.AccountSecret}");
         var (exitCode, output) = await target.RunToolAsync("restore", _place.FullName);
         Assert.True(exitCode == 0, output);

@@ -4,7 +4,7 @@ using FaultRun.Histories;
 
 namespace AppHost.Tests.FaultRuns;
 
-/// <summary>The run of docs/faults.md.</summary>
+/// <summary>The run of docs/developing/faults.md.</summary>
 [Trait("Category", "Faults")]
 public sealed class FaultRunTests(ITestOutputHelper output)
 {

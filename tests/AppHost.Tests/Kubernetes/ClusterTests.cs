@@ -2,7 +2,7 @@ using AppHost.Tests.Deployments;
 
 namespace AppHost.Tests.Kubernetes;
 
-/// <summary>Carries out the procedures of docs/kubernetes.md on a running release.</summary>
+/// <summary>Carries out the procedures of docs/administering/kubernetes.md on a running release.</summary>
 [Trait("Category", "Cluster")]
 public sealed class ClusterTests : IClassFixture<FullRelease>
 {

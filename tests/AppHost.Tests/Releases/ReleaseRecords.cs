@@ -32,6 +32,9 @@ internal static class ReleaseRecords
     public static void AssertKept(string commit, string file, IEnumerable<Promise> current)
     {
         var broken = string.Join('\n', Surface.Format(Surface.Broken(Read(commit, file), current).Except(Exceptions)));
-        Assert.True(broken.Length == 0, $"Release {commit} has these, and this version does not. See docs/compatibility.md.\n{broken}");
+        Assert.True(
+            broken.Length == 0,
+            $"Release {commit} has these, and this version does not. See docs/integrating/compatibility.md.\n{broken}"
+        );
     }
 }

@@ -2,7 +2,7 @@ using AppHost.Tests.Deployments;
 
 namespace AppHost.Tests.Releases;
 
-/// <summary>The second promise of docs/compatibility.md: what a release has stored opens whole.</summary>
+/// <summary>The second promise of docs/integrating/compatibility.md: what a release has stored opens whole.</summary>
 [Trait("Category", "Soak")]
 public sealed class StoredDataTests : IDisposable
 {
@@ -36,7 +36,7 @@ public sealed class StoredDataTests : IDisposable
             }
         }
 
-        // The steps of docs/backup.md. The new folder gets this version's servers.
+        // The steps of docs/administering/backup.md. The new folder gets this version's servers.
         var state = _root.CreateSubdirectory("new").FullName;
         await Scripts.RunAsync(OldState, "cp", ["-r", "secrets", state]);
         await using var moved = Start(AppHostProcess.Program, state, []);

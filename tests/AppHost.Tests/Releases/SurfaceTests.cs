@@ -2,7 +2,7 @@ using AppHost.Tests.Deployments;
 
 namespace AppHost.Tests.Releases;
 
-/// <summary>The first promise of docs/compatibility.md: nothing that a release offers is removed or renamed.</summary>
+/// <summary>The first promise of docs/integrating/compatibility.md: nothing that a release offers is removed or renamed.</summary>
 public sealed class SurfaceTests
 {
     private static readonly Lazy<Task<IReadOnlyList<Promise>>> _current = new(() => Surface.OfAsync(Checkout.Current));

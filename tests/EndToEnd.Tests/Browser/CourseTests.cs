@@ -8,7 +8,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace EndToEnd.Tests.Browser;
 
-/// <summary>The steps of docs/courses.md, in Chromium. Screenshots go to artifacts/test-results/course.</summary>
+/// <summary>The steps of docs/using/courses.md, in Chromium. Screenshots go to artifacts/test-results/course.</summary>
 [Trait("Category", "Browser")]
 public sealed class CourseTests(Platform platform)
 {

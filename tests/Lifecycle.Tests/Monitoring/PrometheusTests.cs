@@ -19,10 +19,10 @@ public sealed partial class PrometheusTests(Servers servers)
         await Scripts.RunAsync(_folder, "promtool", ["test", "rules", "rules.test.yaml"]);
 
         var tests = await File.ReadAllTextAsync(Path.Combine(_folder, "rules.test.yaml"), Ct);
-        var runbook = await File.ReadAllLinesAsync(Repository.PathOf("docs/runbook.md"), Ct);
+        var runbook = await File.ReadAllLinesAsync(Repository.PathOf("docs/administering/runbook.md"), Ct);
         foreach (var alert in alerts)
         {
-            Assert.Contains($"runbook: docs/runbook.md#{alert.ToLowerInvariant()}\n", tests, StringComparison.Ordinal);
+            Assert.Contains($"runbook: docs/administering/runbook.md#{alert.ToLowerInvariant()}\n", tests, StringComparison.Ordinal);
             Assert.Contains($"### {alert}", runbook);
         }
     }

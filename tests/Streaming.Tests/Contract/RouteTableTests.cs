@@ -7,7 +7,9 @@ using VideoPlatform.OpenApi;
 
 namespace Streaming.Tests.Contract;
 
-/// <summary>Checks docs/security.md and docs/openapi against the streaming and storage services. They are built, not started.</summary>
+/// <summary>
+/// Checks docs/administering/security.md and docs/openapi against the streaming and storage services. They are built, not started.
+/// </summary>
 public sealed class RouteTableTests
 {
     [Fact]

@@ -4,7 +4,7 @@ using VideoPlatform.Backup.Places;
 
 namespace VideoPlatform.Backup.Backups;
 
-/// <summary>Copies a running platform as it is at one moment. docs/backup.md explains why this is consistent.</summary>
+/// <summary>Copies a running platform as it is at one moment. docs/administering/backup.md explains why this is consistent.</summary>
 internal sealed class BackupCommand(PlatformStores stores, IBackupPlace place, TextWriter output)
 {
     /// <returns>The exit code.</returns>

@@ -13,7 +13,8 @@ internal static class PreflightCommand
         if (line.Place is not null || (Given("videodb") ?? Given("storagedb") ?? Given("messaging") ?? Given("storage")) is null)
         {
             throw new CommandException(
-                "Name the stores in ConnectionStrings__postgres, __messaging and __storage, or in deploy/.env. See docs/stores.md.",
+                "Name the stores in ConnectionStrings__postgres, __messaging and __storage, or in deploy/.env. "
+                    + "See docs/administering/stores.md.",
                 CommandException.WrongArguments
             );
         }

@@ -75,7 +75,7 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
         {
             await output.WriteLineAsync(
                 "Accounts:Secret is not the one of the backup's platform. People can log in, but default API keys, stream keys and webhook "
-                    + "secrets do not work. To keep them, start this platform with the old secret; see docs/backup.md."
+                    + "secrets do not work. To keep them, start this platform with the old secret; see docs/administering/backup.md."
             );
         }
 

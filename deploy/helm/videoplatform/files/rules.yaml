@@ -1,4 +1,4 @@
-# Alerts for Prometheus: docs/alerts.md. docs/runbook.md has an entry for each.
+# Alerts for Prometheus: docs/administering/alerts.md. docs/administering/runbook.md has an entry for each.
 # Every replica of Upload.Api reports the whole platform, so the rules take the maximum.
 groups:
   - name: videoplatform
@@ -9,7 +9,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A task has waited for a worker for more than 15 minutes."
-          runbook: docs/runbook.md#videoplatformqueueold
+          runbook: docs/administering/runbook.md#videoplatformqueueold
 
       - alert: VideoPlatformVideosStuck
         expr: max by (namespace) (videoplatform_video_stuck) > 0
@@ -17,7 +17,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A video has made no progress for an hour."
-          runbook: docs/runbook.md#videoplatformvideosstuck
+          runbook: docs/administering/runbook.md#videoplatformvideosstuck
 
       - alert: VideoPlatformDeadLetters
         expr: max by (namespace) (videoplatform_dead_letter_count) > 0
@@ -25,7 +25,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A job is in the dead letter queue."
-          runbook: docs/runbook.md#videoplatformdeadletters
+          runbook: docs/administering/runbook.md#videoplatformdeadletters
 
       - alert: VideoPlatformOutboxOld
         expr: max by (namespace) (videoplatform_outbox_age_seconds) > 300
@@ -33,7 +33,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A message has waited for RabbitMQ for more than 5 minutes."
-          runbook: docs/runbook.md#videoplatformoutboxold
+          runbook: docs/administering/runbook.md#videoplatformoutboxold
 
       - alert: VideoPlatformDiskLow
         expr: min by (namespace, instance, folder) (videoplatform_disk_free_bytes / videoplatform_disk_size_bytes) < 0.15
@@ -41,7 +41,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Less than 15 % of the disk of {{ $labels.folder }} is free at {{ $labels.instance }}."
-          runbook: docs/runbook.md#videoplatformdisklow
+          runbook: docs/administering/runbook.md#videoplatformdisklow
 
       - alert: VideoPlatformDiskFull
         expr: min by (namespace, instance, folder) (videoplatform_disk_free_bytes / videoplatform_disk_size_bytes) < 0.05
@@ -49,7 +49,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Less than 5 % of the disk of {{ $labels.folder }} is free at {{ $labels.instance }}."
-          runbook: docs/runbook.md#videoplatformdiskfull
+          runbook: docs/administering/runbook.md#videoplatformdiskfull
 
       - alert: VideoPlatformBackupFailed
         expr: max by (namespace) (videoplatform_backup_failed) > 0
@@ -57,7 +57,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The last backup failed."
-          runbook: docs/runbook.md#videoplatformbackupfailed
+          runbook: docs/administering/runbook.md#videoplatformbackupfailed
 
       - alert: VideoPlatformBackupOld
         expr: max by (namespace) (videoplatform_backup_age_seconds) > 36 * 3600
@@ -65,7 +65,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No backup has succeeded for 36 hours."
-          runbook: docs/runbook.md#videoplatformbackupold
+          runbook: docs/administering/runbook.md#videoplatformbackupold
 
       - alert: VideoPlatformServiceDown
         expr: up{job=~".*videoplatform.*"} == 0
@@ -73,7 +73,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} cannot be scraped."
-          runbook: docs/runbook.md#videoplatformservicedown
+          runbook: docs/administering/runbook.md#videoplatformservicedown
 
       - alert: VideoPlatformMetricsMissing
         expr: absent(videoplatform_queue_age_seconds)
@@ -81,4 +81,4 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No Upload.Api reports the state of the platform."
-          runbook: docs/runbook.md#videoplatformmetricsmissing
+          runbook: docs/administering/runbook.md#videoplatformmetricsmissing
