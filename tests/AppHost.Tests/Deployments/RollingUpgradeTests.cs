@@ -13,7 +13,7 @@ public sealed class RollingUpgradeTests : IDisposable
     private const string History = "UPLOADING COMPLETING UPLOADED PROCESSING READY";
 
     /// <summary>
-    /// The order in docs/administering/deploy.md: workers delete objects, and replicas decide who can watch. So both know a new kind of
+    /// The order of deploy/replace: workers delete objects, and replicas decide who can watch. So both know a new kind of
     /// deletion or visibility before a client can ask for it.
     /// </summary>
     private static readonly (string Project, string Resource)[] _order =
