@@ -50,10 +50,13 @@ public enum TaskKind
     /// <summary>Encodes one chunk of the video in all renditions.</summary>
     Chunk,
 
-    /// <summary>Encodes all audio tracks over the whole file.</summary>
+    /// <summary>Encodes one part of all audio tracks. Long audio has several such tasks.</summary>
     Audio,
 
-    /// <summary>Verifies the outputs and makes the poster, the storyboard and the catalogue.</summary>
+    /// <summary>
+    /// Ends a job. For an upload, it joins and checks the other tasks' results and builds the catalogue. In a job without a plan, such as
+    /// a transcription or an edge copy, it does the work itself.
+    /// </summary>
     Finalize,
 }
 
