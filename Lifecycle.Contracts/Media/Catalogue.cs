@@ -102,7 +102,7 @@ public sealed record VideoRendition : Track
     /// <summary>Frames per second, with at most 3 decimals. For a variable frame rate, the highest sustained rate.</summary>
     public required double FrameRate { get; init; }
 
-    /// <summary>Ticks that its edit list skips. <see langword="null"/> if an earlier release timed its samples, which WebKit cannot play.</summary>
+    /// <summary>Ticks that its edit list skips. <see langword="null"/> if an earlier release timed its samples otherwise.</summary>
     public int? Delay { get; init; }
 
     /// <summary>PQ or HLG, or <see langword="null"/> for SDR.</summary>

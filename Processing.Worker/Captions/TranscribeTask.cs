@@ -66,12 +66,12 @@ internal sealed class TranscribeTask(
         return await outcomes.CompleteCaptionsAsync(task, ct);
     }
 
-    private async Task<SpeechAudio> ReadAsync(TaskContext context, Track track, int start, int end)
+    private async Task<SpeechAudio> ReadAsync(TaskContext context, AudioRendition track, int start, int end)
     {
         var segments = track.Segments.Where(each => TimesOf(track, each).End > start && TimesOf(track, each).Start < end).ToList();
         var decoder = inputs.DecoderFor(context);
         await inputs.DownloadAsync(decoder, track, segments, context.Stop);
-        var first = TimesOf(track, segments[0]).Start;
+        var first = TimesOf(track, segments[0]).Start - (segments[0] == track.Segments[0] ? track.Priming * 1000 / track.Timescale : 0);
         return (await decoder.ReadSpeechAsync(context.Stop)).Between(start - first, end - first);
     }
 

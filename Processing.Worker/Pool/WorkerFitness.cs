@@ -16,9 +16,6 @@ public sealed partial class WorkerFitness(
     ILogger<WorkerFitness> logger
 ) : IDisposable
 {
-    /// <summary>Workers of earlier releases do not list this, and so leave plans with a delay alone (ADR 63).</summary>
-    public const string EditLists = "edit-lists";
-
     private static readonly TimeSpan _every = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan _everyWhileUnfit = TimeSpan.FromSeconds(1);
 
@@ -44,8 +41,8 @@ public sealed partial class WorkerFitness(
     /// <summary>ffmpeg's names of the video encoders found by the last check. Empty before the first.</summary>
     public IReadOnlyList<string> Encoders => ffmpeg.Build?.VideoEncoders ?? [];
 
-    /// <summary>What it tells the queue that it can do: its video and audio encoders, and <see cref="EditLists"/>.</summary>
-    public string[] Capabilities => [.. Encoders, .. ffmpeg.Build?.AudioEncoders ?? [], EditLists];
+    /// <summary>What it tells the queue that it can do: its video and audio encoders, and <see cref="MediaPlan.EditLists"/>.</summary>
+    public string[] Capabilities => [.. Encoders, .. ffmpeg.Build?.AudioEncoders ?? [], MediaPlan.EditLists];
 
     /// <returns><see cref="Fault"/>, after another check if the last one is old.</returns>
     public async Task<WorkerFault?> CheckIfOldAsync(CancellationToken ct) =>

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Store.Jobs;
-using Processing.Worker.Pool;
 using Processing.Worker.Tasks;
 
 namespace Processing.Worker.Transcoding;
@@ -53,6 +52,7 @@ public sealed class PlanTask(
     {
         var slots = plan.Video?.Renditions.Max(each => TranscodeFormats.SlotsOf(each.Encoding.Codec, (long)each.Width * each.Height));
         var audio = OutlineBuilder.AudioTasks(plan);
+        var hasDelay = plan.Video is not null || plan.Audio.Any(track => track.Priming > 0);
         return new(
             [.. plan.Chunks.Select(chunk => chunk.Cost)],
             plan.NeedsAudioTask ? AudioCostPerSecond * plan.DurationSeconds * plan.Audio.Count : null,
@@ -61,8 +61,8 @@ public sealed class PlanTask(
         )
         {
             AudioOrdinals = [.. audio.Select(each => each.Ordinal)],
-            NeedsLaterWorker = plan.Video is not null || audio.Count > 1,
-            Features = plan.Video is null ? [] : [WorkerFitness.EditLists],
+            NeedsLaterWorker = hasDelay || audio.Count > 1,
+            Features = hasDelay ? [MediaPlan.EditLists] : [],
             VideoEncoders = [.. plan.Video?.Renditions.Select(each => each.Encoding.Codec).Distinct() ?? []],
             AudioEncoders = [plan.Settings.AudioCodec],
         };

@@ -10,9 +10,9 @@ internal static class EmbedCodes
 
     /// <summary>Returns a frame that has a name for screen readers, and shrinks with its container.</summary>
     public static string For(string url, string title, (int Width, int Height) size) =>
-        $"""<iframe src="{WebUtility.HtmlEncode(url)}" width="{size.Width}" height="{size.Height}" title="{WebUtility.HtmlEncode(title)}" """
-        + $"""allow="autoplay; fullscreen; picture-in-picture" style="border:0;max-width:100%;height:auto;aspect-ratio:{size.Width}/{size.Height}">"""
-        + "</iframe>";
+        $"""<iframe src="{WebUtility.HtmlEncode(url)}" width="{size.Width}" height="{size.Height}" """
+        + $"""title="{WebUtility.HtmlEncode(title)}" allow="autoplay; fullscreen; picture-in-picture" """
+        + $"""style="border:0;max-width:100%;height:auto;aspect-ratio:{size.Width}/{size.Height}"></iframe>""";
 
     /// <summary>Returns the largest frame of the video's shape within these bounds. Without a video, the shape is 16:9.</summary>
     public static (int Width, int Height) SizeOf(Video? video, int maxWidth = DefaultSide, int maxHeight = DefaultSide)

@@ -35,7 +35,7 @@ internal static class DecodeTimes
         return decode;
     }
 
-    /// <summary>Returns the largest gap or overlap in presentation order, also at both ends of the span that the samples must fill.</summary>
+    /// <summary>Returns the largest gap or overlap in presentation order, also at both ends of the span that they must fill.</summary>
     public static long Misfit(IEnumerable<RunEntry> samples, long start, long end)
     {
         var (misfit, reached) = (0L, start);

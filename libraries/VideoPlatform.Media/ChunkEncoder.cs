@@ -156,12 +156,12 @@ public sealed partial class ChunkEncoder(FfmpegRunner ffmpeg)
     }
 
     /// <summary>
-    /// Checks for pictures that last too long and for segments that start without one. Both stop players. Short holes stay where a change
-    /// of size would restart the filters that fill them.
+    /// Checks for pictures that last too long and for segments that start without one. Both stop players. Short holes stay where the source
+    /// would restart the filters that fill them.
     /// </summary>
     private static bool HasHoles(MediaPlan plan, ChunkResult result)
     {
-        var allowed = Math.Max(plan.Video!.MaxFrameGap, plan.Video.Picture.ChangesSize ? HoleTicks : 0);
+        var allowed = Math.Max(plan.Video!.MaxFrameGap, plan.Video.RepeatTicks is null ? HoleTicks : 0);
         return result.Renditions[0].Segments.Any(segment => Math.Max(segment.MaxGap, segment.FirstPresented - segment.Start) > allowed);
     }
 

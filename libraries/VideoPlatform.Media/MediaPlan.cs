@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using Lifecycle.Contracts.Media;
 using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Optimizing;
-using VideoPlatform.Media.Planning;
 
 namespace VideoPlatform.Media;
 
@@ -12,6 +11,9 @@ namespace VideoPlatform.Media;
 /// </summary>
 public sealed record MediaPlan : IJsonOnDeserialized
 {
+    /// <summary>What a worker must list to continue a plan with a delay. Those of earlier releases do not (ADR 63).</summary>
+    public const string EditLists = "edit-lists";
+
     private VideoPlan? _video;
 
     public required MediaSettings Settings { get; init; }
@@ -191,7 +193,10 @@ public sealed record VideoPlan
     /// </summary>
     public int? Delay { get; init; }
 
-    /// <summary>Repeated frames lie at multiples of this. In plans of earlier releases they are one segment apart.</summary>
+    /// <summary>
+    /// Repeated frames lie at multiples of this. <see langword="null"/> if the source restarts the filters that repeat them, and in plans
+    /// of earlier releases, where they are one segment apart.
+    /// </summary>
     public int? RepeatTicks { get; init; }
 
     public required PictureFormat Picture { get; init; }
@@ -344,7 +349,7 @@ public sealed record SegmentPlan(long Start, long Cut, int Frames)
     /// <summary>The cut before the source's frame that it then shows, unless that is the first one.</summary>
     public long? RepeatedCut { get; init; }
 
-    /// <summary>The frames that fill gaps of the source, as <see cref="RepeatedFrames"/> packs them.</summary>
+    /// <summary>The frames that fill gaps of the source, as <see cref="RepeatMask"/> packs them.</summary>
     public string? Repeats { get; init; }
 }
 

@@ -259,7 +259,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             FrameRate = rate,
             Frames = shown.Count,
             MaxFrameGap = shown.MaxGap,
-            RepeatTicks = RepeatedFrames.TicksOf(rate),
+            RepeatTicks = restarts ? null : RepeatedFrames.TicksOf(rate),
             Picture = picture,
             Renditions = LadderPlanner.Plan(picture.Width, picture.Height, rate, settings),
             Segments = SegmentPlanner.Plan(shown, origin, settings.SegmentSeconds, RepeatedFrames.TicksOf(rate), settings.SegmentStarts),

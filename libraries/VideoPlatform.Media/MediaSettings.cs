@@ -89,7 +89,7 @@ public sealed record MediaSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool CopiesVideo { get; init; }
 
-    /// <summary>Whether audio gets the video's delay. Players need that, but ffmpeg does not when it muxes the tracks into a file.</summary>
+    /// <summary>Whether audio gets the video's delay. Players need that, but not ffmpeg when it muxes the tracks into a file.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool PrimesAudio { get; init; }
 

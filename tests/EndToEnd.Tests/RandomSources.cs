@@ -90,16 +90,14 @@ public sealed partial class RandomSources(Platform platform)
                 "ffmpeg",
                 ["-v", "warning", .. track.Input, .. "-fps_mode passthrough -enc_time_base:v 1/90000 -f null -".Split(' ')]
             );
-            Assert.InRange(
-                (await Tool.ProbeAsync(track.Input, "0", "packet=pts_time")).Min(time => double.Parse(time, CultureInfo.InvariantCulture)),
-                -0.03,
-                0.03
-            );
-            Assert.Equal(played.Tracks[0].Seconds, track.Seconds, 0.12);
+            // Up to half a second of audio can follow the last frame.
+            Assert.InRange(track.Times.EndSeconds - played.Video.First().Times.EndSeconds, -0.12, 0.62);
         }
 
+        Assert.All(played.Tracks, track => Assert.Contains(track.Times.Samples, sample => sample.Shown == 0));
         if (recipe.Damage == "none")
         {
+            HlsChecks.CheckTiming(played);
             await CheckAsync(recipe, source, played);
         }
 
@@ -112,8 +110,8 @@ public sealed partial class RandomSources(Platform platform)
         var frames = times.Contains("N/A") ? times.Count : times.Distinct(StringComparer.Ordinal).Count(); // joined recordings can overlap
         var picture = played.Video.First();
         var shown = (await Tool.ProbeAsync(picture.Input, "v:0", "frame=pts")).Count;
-        // A long still frame is repeated in each segment.
-        Assert.InRange(shown, frames, frames + picture.Segments.Count - 1 + (recipe.Changes ? 2 : 0));
+        var filled = picture.Seconds * double.Parse(picture.Attributes["FRAME-RATE"], CultureInfo.InvariantCulture); // with repeats
+        Assert.InRange(shown, frames, Math.Max(frames, filled + 1) + (recipe.Changes ? 2 : 0));
 
         var size = picture.Attributes["RESOLUTION"].Split('x').Select(side => double.Parse(side, CultureInfo.InvariantCulture)).ToList();
         var shape = (await Tool.ProbeAsync(source, "v:0", "stream=width,height,sample_aspect_ratio"))[0]
@@ -136,6 +134,7 @@ public sealed partial class RandomSources(Platform platform)
                         "-v",
                         "info",
                         "-nostats",
+                        "-copyts", // or the time would begin with the priming
                         .. played.Audio.First().Input,
                         .. "-af silencedetect=noise=-45dB:d=0.12 -f null -".Split(' '),
                     ]

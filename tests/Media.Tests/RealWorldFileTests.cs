@@ -461,7 +461,7 @@ public sealed class RealWorldFileTests
         var times = (await Tool.ProbeAsync(published.PlaylistOf(published.Catalogue.Video[0]), "v:0", "frame=pts_time"))
             .Select(time => double.Parse(time, CultureInfo.InvariantCulture))
             .ToList();
-        Assert.InRange(times.Count(time => time - times[0] > 14.9), 98, 101);
+        Assert.InRange(times.Count(time => time - times[0] > 14.98), 98, 101);
         Assert.InRange(times.Count(time => time - times[0] < 2.98), 74, 76);
     }
 

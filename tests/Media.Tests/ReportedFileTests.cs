@@ -74,7 +74,8 @@ public sealed partial class ReportedFileTests
         var picture = played.Video.First();
         Expect(picture.Attributes["RESOLUTION"] == answer.Size, picture.Attributes["RESOLUTION"]);
         var frames = (await Tool.ProbeAsync(picture.Input, "v:0", "packet=pts")).Count;
-        Expect(answer.Frames == 0 || frames - answer.Frames is >= 0 and <= 12, $"{frames} frames"); // a held frame is repeated
+        var filled = picture.Seconds * double.Parse(picture.Attributes["FRAME-RATE"], CultureInfo.InvariantCulture); // with repeats
+        Expect(answer.Frames == 0 || (frames >= answer.Frames && frames <= Math.Max(answer.Frames, filled + 1)), $"{frames} frames");
 
         if (answer.InterlacedFrom is { } from)
         {

@@ -10,7 +10,8 @@ public sealed class EmbedPageTests(Site site) : IClassFixture<Site>
     public void A_code_has_a_title_that_stays_text_and_the_shape_of_its_video() =>
         Assert.Equal(
             """<iframe src="/e?a=1&amp;b=2" width="360" height="640" title="&quot;&gt;&lt;b&gt;" """
-                + """allow="autoplay; fullscreen; picture-in-picture" style="border:0;max-width:100%;height:auto;aspect-ratio:360/640"></iframe>""",
+                + """allow="autoplay; fullscreen; picture-in-picture" """
+                + """style="border:0;max-width:100%;height:auto;aspect-ratio:360/640"></iframe>""",
             EmbedCodes.For("/e?a=1&b=2", "\"><b>", EmbedCodes.SizeOf(new() { Width = 1080, Height = 1920 }))
         );
 

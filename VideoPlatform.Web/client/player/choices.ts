@@ -13,7 +13,7 @@ const speedKey = 'player-speed';
 export function captions(player: HTMLElement, video: HTMLVideoElement): void {
   let choice: CaptionChoice = keptAt(captionsKey) ?? { isOn: false };
 
-  // Somebody who needs captions gets another language rather than none.
+  // A viewer who needs captions gets another language rather than none.
   const show = () => {
     const tracks = captionsOf(video);
     const wanted = inLanguage(tracks, [choice.language ?? [], navigator.languages].flat()) ?? tracks[0];

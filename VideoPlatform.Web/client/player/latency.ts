@@ -7,11 +7,17 @@ const maxBehind = 2;
 /** hls.js keeps a second more in its buffer after each stall. It gives that up after this many milliseconds without one. */
 const calmAfter = 20_000;
 
+/** A shorter pause, in milliseconds, is not the viewer's. */
+const minPause = 1000;
+
 /** With low latency, keeps the player as near to the broadcast as the playlist allows, unless the viewer has paused or gone back. */
 export function latency(player: HTMLElement, video: HTMLVideoElement & { api?: Hls }): void {
   let holdBack = 0;
   let isFollowing = true;
+  let wantsEdge = false;
+  let position = 0;
   let stalledAt = 0;
+  let pausedAt = Number.NaN;
   video.addEventListener('hls', event => {
     const api = (event as CustomEvent<Hls>).detail;
     api.on('hlsLevelLoaded' as Events.LEVEL_LOADED, (_, { details }) => {
@@ -25,17 +31,30 @@ export function latency(player: HTMLElement, video: HTMLVideoElement & { api?: H
     });
   });
 
-  const follow = (wanted: boolean) => () => {
-    isFollowing = wanted;
-  };
-  player.addEventListener('mediapauserequest', follow(false), true);
-  player.addEventListener('mediaseekrequest', follow(false), true);
-  player.addEventListener('mediaseektoliverequest', follow(true), true);
+  video.addEventListener('pause', ({ timeStamp }) => {
+    pausedAt = timeStamp;
+  });
+  video.addEventListener('play', ({ timeStamp }) => {
+    if (timeStamp - pausedAt > minPause) isFollowing = false;
+  });
+  video.addEventListener('seeking', () => {
+    if (video.currentTime < position - 1 && !wantsEdge) isFollowing = false;
+    wantsEdge = false;
+  });
+  player.addEventListener(
+    'mediaseektoliverequest',
+    () => {
+      isFollowing = wantsEdge = true; // media-chrome seeks to the distance of an ordinary stream
+      pausedAt = Number.NaN;
+    },
+    true,
+  );
   video.addEventListener('waiting', () => {
     stalledAt = performance.now();
   });
   video.addEventListener('timeupdate', () => {
     const { api } = video;
+    if (!video.seeking) position = video.currentTime;
     const edge = api?.liveSyncPosition;
     if (!holdBack || !api || !edge || video.paused || video.seeking) return;
     if (performance.now() - stalledAt > calmAfter && (api.targetLatency ?? 0) > holdBack) api.targetLatency = holdBack;

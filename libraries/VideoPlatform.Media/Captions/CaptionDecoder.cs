@@ -39,11 +39,14 @@ internal sealed class CaptionDecoder(FfmpegRunner ffmpeg, MediaSettings settings
             var file => CaptionFile.Read(file, track.Language),
         };
 
-    /// <summary>Decodes the rendition's audio.</summary>
+    /// <summary>Decodes all of the rendition's audio. Some versions of ffmpeg would skip the priming even in a later segment.</summary>
     public async Task<SpeechAudio> ReadSpeechAsync(CancellationToken ct)
     {
         await RunAsync(
-            [.. FfmpegArguments.Input("mov"), .. $"-i {Rendition} -ac 1 -ar {SpeechAudio.Rate} -f s16le speech".Split(' ')],
+            [
+                .. FfmpegArguments.Input("mov"),
+                .. $"-ignore_editlist 1 -i {Rendition} -ac 1 -ar {SpeechAudio.Rate} -f s16le speech".Split(' '),
+            ],
             null,
             ct
         );

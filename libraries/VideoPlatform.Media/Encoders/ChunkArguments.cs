@@ -40,7 +40,12 @@ internal static class ChunkArguments
     )
     {
         var video = plan.Video!;
-        var profile = EncoderProfile.ForFile(plan.Settings) with { IsHalf = isHalf, Delay = video.Delay };
+        var profile = EncoderProfile.ForFile(plan.Settings) with
+        {
+            IsHalf = isHalf,
+            AllowsBFrames = video.Delay is null || video.Delay >= EncoderProfile.ReorderDepth * video.MaxFrameGap,
+            DeclaresRate = video.Delay is not null,
+        };
         return
         [
             .. FfmpegArguments.Quiet,

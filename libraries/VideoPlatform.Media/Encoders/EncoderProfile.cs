@@ -11,6 +11,9 @@ namespace VideoPlatform.Media.Encoders;
 /// <param name="LiveFrames">Frames in a live segment, or <see langword="null"/> for a file, whose key frames are forced.</param>
 internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double BufferSeconds, int? LiveFrames)
 {
+    /// <summary>x264 and x265 hold back two frames: a P-frame, and the B-frame that the others refer to.</summary>
+    public const int ReorderDepth = 2;
+
     /// <summary>Maximum rate relative to a requested average rate.</summary>
     private const double PeakOfAverage = 1.5;
 
@@ -23,8 +26,11 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
     /// <summary>Whether a live rendition has the times and key frames of the input, which is passed through beside it.</summary>
     public bool FollowsSource { get; init; }
 
-    /// <inheritdoc cref="VideoPlan.Delay"/>
-    public int? Delay { get; init; }
+    /// <summary>False if the plan's delay is too short for them.</summary>
+    public bool AllowsBFrames { get; init; } = true;
+
+    /// <summary>False only for a plan of an earlier release, whose finished chunks declare none.</summary>
+    public bool DeclaresRate { get; init; } = true;
 
     /// <summary>Whether x264 holds no frames back.</summary>
     public bool IsLowLatency { get; init; }
@@ -86,8 +92,8 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
             : FollowsSource ? $"{fps}:{lookahead}"
             : lookahead;
         // Without force-cfr, x264 declares its time base as the frame rate, and GStreamer gives each frame a duration of 11 µs.
-        var declared = Delay is null && LiveFrames is null ? "" : ":force-cfr=1";
-        var order = Delay == 0 ? ":bframes=0" : "";
+        var declared = DeclaresRate ? ":force-cfr=1" : "";
+        var order = AllowsBFrames ? "" : ":bframes=0";
         return codec switch
         {
             "libx264" => $"-preset {preset} -profile:v high -level:v {rendition.Level} {capped}"

@@ -1,5 +1,4 @@
 using System.Text;
-using VideoPlatform.Media.Planning;
 
 namespace VideoPlatform.Media.Encoders;
 
@@ -86,7 +85,8 @@ internal static class FilterGraph
         var again = video
             .Segments.Skip(chunk.FirstSegment)
             .Take(chunk.SegmentCount)
-            .SelectMany(each => RepeatedFrames.Of(each, step))
+            .SelectMany(each => RepeatMask.TimesOf(each, step))
+            .Where(time => time > video.Segments[chunk.FirstSegment].Start) // see Source
             .ToList();
         if (again.Count == 0)
         {
@@ -95,8 +95,7 @@ internal static class FilterGraph
         var firsts = again.Where((time, at) => at == 0 || again[at - 1] != time - step);
         var lasts = again.Where((time, at) => at == again.Count - 1 || again[at + 1] != time + step);
         var black = Black(video, rendition, $"{VideoPlan.Timescale}/{step}", again[0], again[^1] + step);
-        return $",setsar=1,split[all{i}][shown{i}];{black},select='{IsWithin([.. firsts.Zip(lasts)])}'[again{i}];"
-            + $"[all{i}]trim=start_pts={video.Segments[chunk.FirstSegment].Start + OutputClock.ShiftTicks - RoundingTicks}[own{i}];"
+        return $",setsar=1,split[own{i}][shown{i}];{black},select='{IsWithin([.. firsts.Zip(lasts)])}'[again{i}];"
             + $"[own{i}][again{i}]interleave,settb=1/{VideoPlan.Timescale}[times{i}];"
             + $"[times{i}][shown{i}]{Overlay(video)}";
     }
@@ -175,6 +174,11 @@ internal static class FilterGraph
         var end = next == video.Segments.Count ? sourceEnd : OutputClock.Seconds(video.Segments[next].Cut);
         filters.Add($"trim={(cut is null ? "" : $"start={OutputClock.Seconds(cut.Value)}:")}end={end}");
         filters.Add($"settb=1/{VideoPlan.Timescale},setpts=PTS{OutputClock.ShiftTicks - plan.OriginTicks:+0;-0}");
+        if (segment.BeginsAgain && !keepsEarlier)
+        {
+            // The earlier frame itself becomes the chunk's first, so the count of frames shows if a seek has missed it.
+            filters.Add($"setpts='max(PTS,{segment.Start + OutputClock.ShiftTicks})'");
+        }
         return string.Join(',', filters);
     }
 

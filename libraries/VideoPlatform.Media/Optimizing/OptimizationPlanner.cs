@@ -38,7 +38,7 @@ public sealed class OptimizationPlanner(FfmpegRunner ffmpeg)
             SegmentStarts = catalogue.Video is [var top, ..] ? [.. top.Segments.Select(segment => segment.Start)] : null,
             ChunkSegments = 1,
             FitsLadder = true,
-            PrimesAudio = true,
+            PrimesAudio = catalogue.Video is [{ Delay: not null }, ..], // or it would be late against the renditions that are kept
             StoryboardTiles = 0,
             PosterCandidates = 0,
             StallTimeoutSeconds = StallSeconds,

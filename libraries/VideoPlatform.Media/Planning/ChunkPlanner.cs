@@ -27,6 +27,8 @@ internal static class ChunkPlanner
 
     private const double SafeSeekMarginSeconds = 30;
 
+    private const int SafeSeekMarginFrames = 8;
+
     /// <summary>Keeps a seek position from being rounded to a time before its key frame.</summary>
     private const double RoundingSeconds = 0.001;
 
@@ -87,7 +89,7 @@ internal static class ChunkPlanner
                         segment,
                         count,
                         SeekFor(firstFrame),
-                        SeekTo(VideoPlan.SecondsOf(TimeOf(firstFrame)) - SafeSeekMarginSeconds),
+                        SafeSeekFor(firstFrame),
                         frameCount,
                         Math.Round(
                             frameCount * (PixelsOf(renditions.Where(each => !each.IsCopied)) + (DecodeWeight * sourcePixels)) / 1e6,
@@ -117,6 +119,13 @@ internal static class ChunkPlanner
             var early = VideoPlan.SecondsOf(TimeOf(frame)) - SeekMarginSeconds;
             var key = frames.KeyFrameFor(TimeOf(frame));
             return SeekTo(key is null ? early : Math.Max(early, VideoPlan.SecondsOf(key.Value) + RoundingSeconds));
+        }
+
+        // MP4 is searched by decode times. Between slides, a later key frame can be decoded minutes before it is shown.
+        double? SafeSeekFor(int frame)
+        {
+            var earlier = Enumerable.Range(0, SafeSeekMarginFrames).Aggregate(frame, (at, _) => Math.Max(0, frames.OriginalOf(at) - 1));
+            return SeekTo(Math.Min(VideoPlan.SecondsOf(TimeOf(frame)) - SafeSeekMarginSeconds, VideoPlan.SecondsOf(TimeOf(earlier))));
         }
 
         // A demuxer can fail to find anything before the first frame.

@@ -11,13 +11,11 @@ internal static class DecodeDelay
     /// <summary>Players that ignore edit lists show everything this much later than its captions, at most.</summary>
     public const int MaxTicks = VideoPlan.Timescale / 5;
 
-    /// <summary>x264 and x265 hold back a P-frame and the B-frame that the others refer to.</summary>
-    private const int EncoderDepth = 2;
-
     /// <returns>0 if frames last so long that the encoders must do without B-frames.</returns>
     public static int OfEncoded(VideoPlan video) =>
-        video.Renditions.Any(each => EncoderProfile.Codec(each.Encoding.Codec).HasBFrames) && EncoderDepth * video.MaxFrameGap <= MaxTicks
-            ? EncoderDepth * (int)video.MaxFrameGap
+        video.Renditions.Any(each => EncoderProfile.Codec(each.Encoding.Codec).HasBFrames)
+        && EncoderProfile.ReorderDepth * video.MaxFrameGap <= MaxTicks
+            ? EncoderProfile.ReorderDepth * (int)video.MaxFrameGap
             : 0;
 
     /// <returns><see langword="null"/> if the source's B-frames would need more than <see cref="MaxTicks"/>.</returns>

@@ -1,3 +1,5 @@
+using VideoPlatform.Media.Encoders;
+
 namespace VideoPlatform.Media.Planning;
 
 /// <summary>Cuts the frames into segments of about the target length. Each segment starts at a frame.</summary>
@@ -35,7 +37,7 @@ internal static class SegmentPlanner
             {
                 BeginsAgain = original < first,
                 RepeatedCut = original < first && original > 0 ? frames.CutBefore(original) : null,
-                Repeats = RepeatedFrames.Pack(repeats, start, repeatTicks),
+                Repeats = RepeatMask.Pack(repeats, start, repeatTicks),
             };
         }
     }

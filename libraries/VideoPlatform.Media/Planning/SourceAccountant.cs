@@ -120,9 +120,10 @@ internal sealed class SourceAccountant(SourceReading source, MediaPlan plan, str
             picture.ChangesSize
                 ? Converted("aspect", "Frames of another shape got black bars.")
                 : new("aspect", "kept", "The pixels are square."),
-            picture.Grid is null
-                ? new("frame rate", "kept", $"{video.FrameRate} fps.")
-                : Converted("frame rate", $"The rate was reduced to {video.FrameRate} fps."),
+            picture.Grid is not null ? Converted("frame rate", $"The rate was reduced to {video.FrameRate} fps.")
+            : video.Segments.Any(segment => segment.Repeats is not null)
+                ? Converted("frame rate", $"Gaps between frames were filled with repeats at {video.FrameRate} fps.")
+            : new("frame rate", "kept", $"{video.FrameRate} fps."),
             picture.Conversion switch
             {
                 ColourConversion.None => new("colour", "kept", $"The matrix is {picture.Colours.Matrix}."),

@@ -48,7 +48,7 @@ public sealed class MovedPlatformTests : IDisposable
         foreach (var video in backup.Acknowledged)
         {
             var played = await owner.PlayAsync(video, _within);
-            Assert.All(played.Tracks, track => Assert.InRange(track.Seconds, ClipSeconds - 0.1, ClipSeconds + 0.1));
+            Assert.All(played.Tracks, track => Assert.InRange(track.Times.EndSeconds, ClipSeconds - 0.1, ClipSeconds + 0.1));
             await target.Store.SourceIsAsync(video, clip);
         }
 

@@ -68,7 +68,9 @@ public sealed class RollingUpgradeTests : IDisposable
         await CheckListAsync(account, traffic.Acknowledged);
         foreach (var (project, resource) in Enumerable.Reverse(_order))
         {
-            await services.DowngradeAsync(project, resource);
+            // The guide says to let jobs finish first, because older workers do not continue a newer one's plan.
+            Task DowngradeAsync() => services.DowngradeAsync(project, resource);
+            await (project == "Processing.Worker" ? traffic.BetweenUploadsAsync(DowngradeAsync) : DowngradeAsync());
             await traffic.GoesOnAsync();
         }
 

@@ -94,7 +94,8 @@ public sealed class PassthroughTests
             "flv",
             Sources.Picture(rate, 4, $",settb=1/1000,setpts='{times}',select='lt(t,4)'", "280x280"),
             Sources.Sine(4),
-            $"-fps_mode passthrough -enc_time_base:v 1/1000 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g {keyFrames} -bf {bFrames} -c:a aac"
+            $"-fps_mode passthrough -enc_time_base:v 1/1000 -c:v libx264 -preset ultrafast -pix_fmt yuv420p"
+                + $" -g {keyFrames} -bf {bFrames} -c:a aac"
         );
         var input = Assert.Single(await FeedAsync(await FlvFiles.ReadAsync(source)));
         Assert.True(await input.Guard.TryPassAsync(Ct));

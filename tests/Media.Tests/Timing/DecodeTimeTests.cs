@@ -1,5 +1,6 @@
 using VideoPlatform.Media;
 using VideoPlatform.Media.Boxes;
+using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Planning;
 
 namespace Media.Tests.Timing;
@@ -82,7 +83,7 @@ public sealed class DecodeTimeTests
             Assert.Equal(source.Ticks, filled.Ticks.Except(filled.Again));
             Assert.InRange(filled.MaxGap, 1, 1.8 * step);
             Assert.True(filled.Ticks.Zip(filled.Ticks.Skip(1)).All(pair => pair.Second - pair.First - step <= 0.08 * VideoPlan.Timescale));
-            var planned = SegmentPlanner.Plan(filled, origin, 6, step).SelectMany(segment => RepeatedFrames.Of(segment, step));
+            var planned = SegmentPlanner.Plan(filled, origin, 6, step).SelectMany(segment => RepeatMask.TimesOf(segment, step));
             Assert.Equal(filled.Again.Order(), planned.Select(time => time + origin));
         }
     }

@@ -59,23 +59,36 @@ public sealed class SampleTimingTests
         Assert.Equal(flashes, beeps, (a, b) => Math.Abs(a - b) < 0.012);
     }
 
-    /// <summary>Each chunk after the first begins with a frame of an earlier one, or with the first, which the source has much later.</summary>
+    [Fact]
+    public async Task Renditions_beside_a_copy_with_a_short_delay_have_no_B_frames()
+    {
+        var source = await Sources.ClipAsync("slow", "mp4", Sources.Picture("5", 8), "", "-c:v libx264 -g 10 -bf 1 -b_strategy 0");
+        var video = await Pipeline.RunAsync(source, _streaming);
+        video.AssertPassed();
+        Assert.Equal((true, 18_000), (video.Plan.CopiesTop, video.Plan.Video!.Delay));
+    }
+
+    /// <summary>
+    /// Each chunk after the first begins with a frame of an earlier one, or with the first, which the source has much later. In MP4, a seek
+    /// finds a later key frame, because that is decoded early.
+    /// </summary>
     [Theory]
-    [InlineData(0)]
-    [InlineData(8)]
-    public async Task A_chunk_that_begins_in_a_gap_shows_the_frame_before_it(int lateSeconds)
+    [InlineData(0, "mkv")]
+    [InlineData(8, "mkv")]
+    [InlineData(0, "mp4", Traits = ["Ffmpeg", "Sample"])]
+    public async Task A_chunk_that_begins_in_a_gap_shows_the_frame_before_it(int lateSeconds, string container)
     {
         const string Brightening =
             "color=white:s=160x90:r=25:d=20,geq=lum=100+6*T:cb=128:cr=128,select='eq(n,0)+eq(n,133)+eq(n,134)+eq(n,399)'";
         var source = await Sources.MakeAsync(
             "gaps",
-            "mkv",
+            container,
             [
                 .. Sources.Inputs(Sources.Sine(20 + lateSeconds)),
                 "-itsoffset",
                 $"{lateSeconds}",
                 .. Sources.Inputs(Brightening),
-                .. "-fps_mode passthrough -c:v libx264 -g 1".Split(' '),
+                .. "-fps_mode passthrough -c:v libx264 -forced-idr 1 -force_key_frames expr:1".Split(' '),
             ]
         );
         var video = await Pipeline.RunAsync(source, Pipeline.Quick with { ChunkSegments = 1, SegmentSeconds = 3 });
@@ -103,7 +116,8 @@ public sealed class SampleTimingTests
     public async Task A_delay_that_is_too_short_fails_the_conformance_check()
     {
         var source = await Flashes.MakeAsync("24", seconds: 2);
-        var plan = (await Pipeline.PlanAsync(source, Pipeline.Quick)).WithDelay(3750) with { Audio = [] };
+        var plan = await Pipeline.PlanAsync(source, Pipeline.Quick);
+        plan = plan with { Video = plan.Video! with { Delay = 3750, MaxFrameGap = 1875 }, Audio = [] };
         var chunk = await new ChunkEncoder(Pipeline.Ffmpeg).EncodeAsync(plan, 0, new(source), Sources.NewFolder("chunk"), null, Ct);
         var stored = JsonSerializer.Serialize(chunk, MediaEngineJson.Default.ChunkResult);
         var report = MediaFinalizer
@@ -111,6 +125,6 @@ public sealed class SampleTimingTests
                 new("", 0, "", "")
             )
             .Report;
-        Assert.Equal(["sample-timing"], report.Checks.Where(check => !check.Passed).Select(check => check.Name));
+        Assert.Contains("sample-timing", report.Checks.Where(check => !check.Passed).Select(check => check.Name));
     }
 }

@@ -18,7 +18,8 @@ public static partial class Flashes
         Sources.ClipAsync(
             $"flashes-{rate.Replace('/', '-')}",
             "mp4",
-            $"color=0x101010:s={size}:r={(rate == Variable ? "30" : rate)}:d={seconds},drawbox=x=0:y=0:w=8:h=8:c=gray:t=fill:enable='mod(n,2)'"
+            $"color=0x101010:s={size}:r={(rate == Variable ? "30" : rate)}:d={seconds}"
+                + ",drawbox=x=0:y=0:w=8:h=8:c=gray:t=fill:enable='mod(n,2)'"
                 + $",drawbox=c=white:t=fill:enable='between(mod(t,2),0.999,1.19)'{(rate == Variable ? Uneven : "")}",
             $"aevalsrc='between(mod(t,2),1,1.2)*sin(2*PI*1000*t)/2':s=48000:d={seconds}",
             "-fps_mode passthrough -c:v libx264 -preset veryfast -force_key_frames expr:gte(t,2*n_forced)"

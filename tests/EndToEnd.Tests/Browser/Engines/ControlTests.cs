@@ -91,7 +91,8 @@ public sealed class ControlTests(Platform platform)
             await watcher.UntilAsync(
                 $$"""
                 (menu => [...{{items}}].map(item => item.getBoundingClientRect()).filter(({ top, bottom, left, right, height }) =>
-                  height >= 24 && top >= Math.max(0, menu.top) && bottom <= menu.bottom && left >= menu.left - 1 && right <= menu.right + 1).length
+                  height >= 24 && top >= Math.max(0, menu.top) && bottom <= menu.bottom
+                  && left >= menu.left - 1 && right <= menu.right + 1).length
                 )(document.querySelector('media-settings-menu').getBoundingClientRect()) === {{count}}
                 """,
                 seconds: 5
@@ -99,7 +100,7 @@ public sealed class ControlTests(Platform platform)
         }
     }
 
-    /// <summary>Returns the rows of the player's middle third that have white pixels, other than those of the seek bar and below it.</summary>
+    /// <summary>Returns the rows of the player's middle third that have white pixels, down to the seek bar.</summary>
     private static async Task<List<int>> TextRowsAsync(string screenshot, int height, double controls)
     {
         var (width, pixels) = (height * 16 / 9 / 3, Path.Combine(Sources.NewFolder("pixels"), "gray"));

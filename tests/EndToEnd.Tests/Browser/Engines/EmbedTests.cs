@@ -79,7 +79,9 @@ public sealed class EmbedTests(Platform platform)
               window.seen = { leaked: 0 };
               addEventListener('message', ({ source }) => (seen.leaked += source === frames[1]));
               window.embed = new playerjs.Player(document.querySelector('iframe'));
-              for (const event of ['ready', 'play', 'pause', 'timeupdate', 'ended']) embed.on(event, value => (seen[event] = value ?? true));
+              for (const event of ['ready', 'play', 'pause', 'timeupdate', 'ended']) {
+                embed.on(event, value => (seen[event] = value ?? true));
+              }
             </script>
             """
         );

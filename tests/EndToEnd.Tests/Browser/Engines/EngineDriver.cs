@@ -17,7 +17,7 @@ public enum Engine
     WebKit,
 }
 
-/// <summary>One of the distribution's browsers with its WebDriver server. Playwright can drive only its own builds of two of them.</summary>
+/// <summary>One of the distribution's browsers with its WebDriver server. Playwright can drive only its Chromium.</summary>
 internal sealed class EngineDriver : IAsyncDisposable
 {
     private readonly DirectoryInfo _home = Directory.CreateTempSubdirectory("videoplatform-browser-");

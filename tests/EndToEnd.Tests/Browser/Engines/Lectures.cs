@@ -7,7 +7,7 @@ internal static class Lectures
 {
     public const int Seconds = 8;
 
-    /// <summary>Uploads a video with B-frames in two renditions, with English and German captions, and waits until players get all that.</summary>
+    /// <summary>Uploads a video with B-frames in two renditions, with English and German captions, and waits until it is ready.</summary>
     public static async Task<Guid> UploadAsync(Platform platform, Account owner, string title = "Lecture")
     {
         var video = await owner.Http.UploadAsync(await Flashes.MakeAsync("24", Seconds, "640x360"));

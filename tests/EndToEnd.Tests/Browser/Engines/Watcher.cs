@@ -63,10 +63,7 @@ internal sealed class Watcher : IAsyncDisposable
     public void Run(string statements) => Browser.ExecuteScript($"{Prelude} {statements}");
 
     /// <summary>Waits until a condition is true. A timeout reports the state of the video.</summary>
-    public Task UntilAsync(
-        string condition,
-        double seconds = 40
-    ) =>
+    public Task UntilAsync(string condition, double seconds = 40) =>
         Poll.UntilAsync(
             () =>
                 Evaluate<string>(
@@ -74,9 +71,9 @@ internal sealed class Watcher : IAsyncDisposable
                     (() => {
                       try { if ({{condition}}) return ''; } catch {}
                       if (!video?.buffered) return `no player: ${document.body?.innerText.slice(0, 200)}`;
-                      const { buffered, currentTime, paused, readyState, videoHeight, error, api } = video;
+                      const { buffered, currentTime, paused, readyState, videoHeight, error } = video;
                       const ranges = Array.from(buffered, (_, i) => [buffered.start(i), buffered.end(i)]);
-                      return JSON.stringify({ currentTime, paused, readyState, videoHeight, ranges, error: error?.message, latency: api?.latency });
+                      return JSON.stringify({ currentTime, paused, readyState, videoHeight, ranges, error: error?.message });
                     })()
                     """
                 ),
