@@ -30,20 +30,20 @@ internal sealed record ClipCurves(QualityClip Clip, MediaPlan Plan, List<LadderP
         {
             var renditions = video.Renditions.Select(each => each with { Encoding = each.Encoding with { Crf = crf } });
             var plan = curves.Plan with { Video = video with { Renditions = [.. renditions] } };
-            curves.First.Add(await PointAsync(() => engine.EncodeAsync(clip.Path, plan, ct)));
+            curves.First.Add(await PointAsync(() => engine.EncodeAsync(clip.Path, plan, ct), hasRepeats: true));
             var peer = video.Renditions.SelectMany(each =>
                 $"-s {each.Width}x{each.Height} -fps_mode passthrough {PeerRecipe} -crf {crf} {each.Name}.mp4".Split(' ')
             );
             string[] command = [.. QualityMeter.Ffmpeg, "-filter_threads", "1", "-i", clip.Path, .. peer];
-            curves.Peer.Add(await PointAsync(() => Tool.RunAsync(folder, command, ct)));
+            curves.Peer.Add(await PointAsync(() => Tool.RunAsync(folder, command, ct), hasRepeats: false));
         }
         return curves;
 
-        async Task<LadderPoint> PointAsync(Func<Task> encodeAsync)
+        async Task<LadderPoint> PointAsync(Func<Task> encodeAsync, bool hasRepeats)
         {
             var before = EngineRun.CpuSeconds;
             await encodeAsync();
-            return new(EngineRun.CpuSeconds - before, await QualityMeter.MeasureAsync(clip.Path, video, folder, ct));
+            return new(EngineRun.CpuSeconds - before, await QualityMeter.MeasureAsync(clip.Path, video, folder, hasRepeats, ct));
         }
     }
 }

@@ -39,7 +39,8 @@ internal sealed record OptimizedClip(ClipCurves Curves, List<RatePoint> Renditio
             await new ServedMedia(served, CopyAsync).JoinAsync(track, .., Path.Combine(folder, $"{track.Name}.mp4"), ct);
             smallest.Add(rung with { Name = track.Name });
         }
-        return new(curves, await QualityMeter.MeasureAsync(source.Path, curves.Plan.Video with { Renditions = smallest }, folder, ct), cpu);
+        var video = curves.Plan.Video with { Renditions = smallest };
+        return new(curves, await QualityMeter.MeasureAsync(source.Path, video, folder, hasRepeats: true, ct), cpu);
 
         async Task<FinalizedMedia> EncodeAsync(MediaPlan wanted, int version)
         {

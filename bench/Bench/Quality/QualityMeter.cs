@@ -14,13 +14,21 @@ internal static class QualityMeter
     public static IReadOnlyList<string> Ffmpeg { get; } = "ffmpeg -nostdin -y -v error -filter_complex_threads 1 -threads 1".Split(' ');
 
     /// <param name="folder">Has a file for each rendition, as <see cref="EngineRun.EncodeAsync"/> writes it.</param>
-    public static async Task<List<RatePoint>> MeasureAsync(string source, VideoPlan video, string folder, CancellationToken ct)
+    /// <param name="hasRepeats">Whether the files have the frames with which the plan fills gaps. These count only with their bytes.</param>
+    public static async Task<List<RatePoint>> MeasureAsync(
+        string source,
+        VideoPlan video,
+        string folder,
+        bool hasRepeats,
+        CancellationToken ct
+    )
     {
         // Frames are paired by their numbers, and equal tags keep ffmpeg from converting colours.
         var alike = $"{ColourFilters.Declare(video.Picture.Colours)},settb=1/25,setpts=N";
+        var own = hasRepeats ? WithoutRepeats(video) : "";
         var graphs = video.Renditions.Select(
             (each, i) =>
-                $"[0:v]{FilterGraph.Scale(each.Width, each.Height)},{alike}[r{i}];[{i + 1}:v]{alike},split[a{i}][b{i}];"
+                $"[0:v]{FilterGraph.Scale(each.Width, each.Height)},{alike}[r{i}];[{i + 1}:v]{own}{alike},split[a{i}][b{i}];"
                 + $"[r{i}][a{i}]ssim=f={i}.ssim[s{i}];[s{i}][b{i}]xpsnr=f={i}.xpsnr"
         );
         var inputs = video.Renditions.SelectMany(each => (string[])["-threads", "1", "-i", $"{each.Name}.mp4"]);
@@ -38,6 +46,16 @@ internal static class QualityMeter
         IEnumerable<string> Values(string file, string label) =>
             File.ReadAllText(Path.Combine(folder, file)).Split(label).Skip(1).Select(rest => rest.TrimStart().Split()[0]);
     }
+
+    private static string WithoutRepeats(VideoPlan video) =>
+        video.RepeatTicks is { } step
+            ? "setpts=PTS-STARTPTS,"
+                + string.Concat(
+                    video
+                        .Segments.SelectMany(each => RepeatMask.TimesOf(each, step))
+                        .Select(time => $"select='gt(abs(t*{VideoPlan.Timescale}-{time}),{step / 4})',")
+                )
+            : "";
 
     private static double Number(string text) => text == "inf" ? double.MaxValue : double.Parse(text, CultureInfo.InvariantCulture);
 }
