@@ -64,8 +64,8 @@ public static class StreamingApi
 
         var app = builder.Build();
         // Even without an Origin, because the gateway caches answers for all clients.
-        app.UseCorsRules("POST", "Retry-After", "/stream", BeaconRoutes.IsOpenToPages);
         app.UseCorsRules("GET, HEAD", "Content-Length, Content-Range, Accept-Ranges, ETag, Retry-After, Age, Date", under: "/stream");
+        app.UseCorsRules("POST", "Retry-After", "/stream", BeaconRoutes.IsOpenToPages);
         app.UseServiceDefaults();
         app.UseReplicaName();
         app.UseTrailingSlashRedirect();
