@@ -14,7 +14,7 @@ internal static class QualityMeter
     public static IReadOnlyList<string> Ffmpeg { get; } = "ffmpeg -nostdin -y -v error -filter_complex_threads 1 -threads 1".Split(' ');
 
     /// <param name="folder">Has a file for each rendition, as <see cref="EngineRun.EncodeAsync"/> writes it.</param>
-    /// <param name="hasRepeats">Whether the files have the frames with which the plan fills gaps. These count only with their bytes.</param>
+    /// <param name="hasRepeats">Whether the files have the frames with which the plan fills gaps. Only their bytes count.</param>
     public static async Task<List<RatePoint>> MeasureAsync(
         string source,
         VideoPlan video,

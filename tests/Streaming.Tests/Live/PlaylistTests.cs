@@ -20,7 +20,7 @@ public sealed class PlaylistTests(LiveStack stack) : IClassFixture<LiveStack>
             #EXTM3U
             #EXT-X-VERSION:7
             #EXT-X-INDEPENDENT-SEGMENTS
-            #EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID="audio",NAME="Audio",DEFAULT=YES,AUTOSELECT=YES,CHANNELS="2",URI="manifest/audio"
+            #EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID="audio",NAME="Audio",LANGUAGE="und",DEFAULT=YES,AUTOSELECT=YES,CHANNELS="2",URI="manifest/audio"
             #EXT-X-STREAM-INF:BANDWIDTH=1568000,AVERAGE-BANDWIDTH=200602,CODECS="avc1.64001e,mp4a.40.2",RESOLUTION=852x480,FRAME-RATE=30.000,AUDIO="audio",CLOSED-CAPTIONS=NONE
             manifest/480p
             #EXT-X-STREAM-INF:BANDWIDTH=848000,AVERAGE-BANDWIDTH=200602,CODECS="avc1.64001e,mp4a.40.2",RESOLUTION=426x240,FRAME-RATE=30.000,AUDIO="audio",CLOSED-CAPTIONS=NONE
@@ -36,6 +36,7 @@ public sealed class PlaylistTests(LiveStack stack) : IClassFixture<LiveStack>
             #EXT-X-INDEPENDENT-SEGMENTS
             #EXT-X-TARGETDURATION:2
             #EXT-X-MEDIA-SEQUENCE:0
+            #EXT-X-DISCONTINUITY-SEQUENCE:0
             #EXT-X-SERVER-CONTROL:HOLD-BACK=6.0
             #EXT-X-MAP:URI="../segment/v1-480p-init.mp4"
             #EXT-X-PROGRAM-DATE-TIME:2026-11-21T12:00:00.000Z
@@ -66,6 +67,7 @@ public sealed class PlaylistTests(LiveStack stack) : IClassFixture<LiveStack>
             #EXT-X-INDEPENDENT-SEGMENTS
             #EXT-X-TARGETDURATION:2
             #EXT-X-MEDIA-SEQUENCE:0
+            #EXT-X-DISCONTINUITY-SEQUENCE:0
             #EXT-X-SERVER-CONTROL:HOLD-BACK=6.0
             #EXT-X-MAP:URI="../segment/v1-audio-init.mp4"
             #EXT-X-PROGRAM-DATE-TIME:2026-11-21T12:00:00.000Z
@@ -101,6 +103,7 @@ public sealed class PlaylistTests(LiveStack stack) : IClassFixture<LiveStack>
             #EXT-X-INDEPENDENT-SEGMENTS
             #EXT-X-TARGETDURATION:2
             #EXT-X-MEDIA-SEQUENCE:3
+            #EXT-X-DISCONTINUITY-SEQUENCE:0
             #EXT-X-SERVER-CONTROL:HOLD-BACK=6.0
             #EXT-X-DISCONTINUITY
             #EXT-X-MAP:URI="../segment/v2-240p-init.mp4"

@@ -59,7 +59,7 @@ public static class HlsChecks
     {
         foreach (var audio in video.Audio)
         {
-            var end = Math.Min(to, audio.Seconds) - 0.06; // the encoder pads its last frame
+            var end = Math.Min(to, audio.Times.EndSeconds) - 0.06; // the encoder pads its last frame
             var (_, messages) = await Tool.RunAsync(
                 "ffmpeg",
                 [
