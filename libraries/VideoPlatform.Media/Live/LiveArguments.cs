@@ -166,12 +166,16 @@ internal static class LiveArguments
 
     private static string[] Rendition(LivePlan plan, RenditionPlan rendition, int index) =>
         rendition.IsCopied
-            ? ["-map", "0:v:0", $"-c:v:{index}", "copy", $"-bsf:v:{index}", CopyFilters(plan)]
+            ?
+            [
+                "-map",
+                "0:v:0",
+                $"-c:v:{index}",
+                "copy",
+                $"-bsf:v:{index}",
+                $"{CopyArguments.Metadata}{CopyArguments.TickRate(plan.Rate.PerSecond)}",
+            ]
             : ["-map", $"[r{index}]", .. plan.Profile.Video(rendition, plan.RateOf(rendition), plan.Picture.Colours, index)];
-
-    /// <summary>SEI goes first, because h264_metadata refuses any that is malformed.</summary>
-    private static string CopyFilters(LivePlan plan) =>
-        $"filter_units=remove_types=6,h264_metadata={CopyArguments.TickRate(plan.Rate.PerSecond)}";
 
     /// <summary>By default, ffmpeg accepts any certificate. For the host name, see <see cref="FfmpegBuild.ChecksHostNames"/>.</summary>
     private static string[] Trust(string url, string caFile)

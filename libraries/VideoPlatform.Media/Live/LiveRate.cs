@@ -31,9 +31,6 @@ internal readonly record struct LiveRate(int Numerator, int Denominator)
     /// <summary>Frames in a segment of 2 s, or of 2.002 s for NTSC rates.</summary>
     public int SegmentFrames => (int)Math.Round(2 * PerSecond);
 
-    /// <summary>Length of a segment in ticks of 1/90000 s. It is a whole number for all common rates.</summary>
-    public long SegmentTicks => (long)SegmentFrames * VideoPlan.Timescale * Denominator / Numerator;
-
     /// <summary>About half the rate, for a worker that could not keep up with all frames.</summary>
     public LiveRate Halved => Nearest(PerSecond / 2);
 
