@@ -1,8 +1,6 @@
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Store.Workers;
 using Processing.Worker.Captions;
-using Processing.Worker.Distribution;
-using Processing.Worker.Edge;
 using Processing.Worker.Pool;
 using Processing.Worker.Tasks;
 using Processing.Worker.Transcoding;
@@ -11,25 +9,8 @@ namespace Processing.Worker;
 
 internal static class WorkerServices
 {
-    /// <summary>Adds a handler for each kind of job and task. Jobs differ in their last task.</summary>
-    public static IServiceCollection AddTaskKinds(this IServiceCollection services)
-    {
-        foreach (var job in Enum.GetValues<JobKind>())
-        {
-            services
-                .AddKeyedSingleton<ITaskHandler, PlanTask>((job, TaskKind.Plan))
-                .AddKeyedSingleton<ITaskHandler, ChunkTask>((job, TaskKind.Chunk))
-                .AddKeyedSingleton<ITaskHandler, AudioTask>((job, TaskKind.Audio));
-        }
-
-        return services
-            .AddCaptionTasks()
-            .AddSingleton<SourceDigest>()
-            .AddKeyedSingleton<ITaskHandler, FinalizeTask>((JobKind.Ingest, TaskKind.Finalize))
-            .AddKeyedSingleton<ITaskHandler, MuxTask>((JobKind.Transcode, TaskKind.Finalize))
-            .AddKeyedSingleton<ITaskHandler, DistributeTask>((JobKind.Distribute, TaskKind.Finalize))
-            .AddKeyedSingleton<ITaskHandler, EdgeTask>((JobKind.Edge, TaskKind.Finalize));
-    }
+    public static IServiceCollection AddTaskKinds(this IServiceCollection services) =>
+        services.AddCaptionTasks().AddSingleton<SourceDigest>().AddSingleton(provider => new TaskHandlers(provider, JobKind.All));
 
     public static IServiceCollection AddTestClip(this IServiceCollection services) =>
         services.AddSingleton<TestClip>().AddSingleton<TrialEncoding>(provider => provider.GetRequiredService<TestClip>().EncodeAsync);

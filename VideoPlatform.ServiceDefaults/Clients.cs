@@ -35,7 +35,7 @@ public static class Clients
             MaxAutoPrepare = 64,
             // A reset is seven more statements for each use of a connection. Code that takes a session's lock must release it itself.
             NoResetOnClose = true,
-            ApplicationName = builder.Environment.ApplicationName,
+            ApplicationName = $"videoplatform/{builder.Environment.ApplicationName}", // migration 000 waits for sessions with the bare name
         };
         connection.MaxPoolSize = Math.Min(connection.MaxPoolSize, connections);
         builder.AddNpgsqlDataSource(

@@ -4,28 +4,6 @@ using Trigger = Lifecycle.Contracts.Jobs.JobTrigger;
 
 namespace Lifecycle.Contracts.Jobs;
 
-/// <summary>The purpose of a job. The database stores the names in lower case.</summary>
-public enum JobKind
-{
-    /// <summary>Makes an uploaded video playable. Only this kind changes the video's state, to READY or FAILED.</summary>
-    Ingest,
-
-    /// <summary>Makes one requested output file.</summary>
-    Transcode,
-
-    /// <summary>Stores the video in ten-second pieces on the chunk store's nodes.</summary>
-    Distribute,
-
-    /// <summary>Copies a READY version's segments to the chunk store's nodes (edge copy).</summary>
-    Edge,
-
-    /// <summary>Makes caption tracks of a source's embedded subtitles.</summary>
-    Subtitles,
-
-    /// <summary>Makes a caption track with a transcription server.</summary>
-    Transcribe,
-}
-
 /// <summary>The states of a job, named as in the Transcoding API.</summary>
 public enum JobState
 {
@@ -114,11 +92,6 @@ public static class JobLifecycle
 
     /// <summary>Whether the job has ended without completing.</summary>
     public static bool IsLost(JobState state) => IsOver(state) && state != JobState.Completed;
-
-    /// <summary>Returns the name used in the database.</summary>
-    public static string NameOf(JobKind kind) => kind.ToString().ToLowerInvariant();
-
-    public static JobKind ParseKind(string name) => Enum.Parse<JobKind>(name, ignoreCase: true);
 
     /// <summary>Returns the effect of a job's transition on the video, for a video's own ingest job.</summary>
     /// <returns>The video's trigger, or <see langword="null"/> if the video does not change.</returns>

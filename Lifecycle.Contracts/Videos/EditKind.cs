@@ -11,3 +11,9 @@ public enum EditKind
     Trim,
     Replace,
 }
+
+public static class EditKinds
+{
+    /// <summary>Reads a stored name. One that a later version has added gives way to an owner's edit.</summary>
+    public static EditKind Of(string? name) => Enum.TryParse(name, ignoreCase: true, out EditKind kind) ? kind : EditKind.Encode;
+}

@@ -62,7 +62,7 @@ internal sealed class ChannelBodies(StreamKeys keys, StreamStore streams, Stream
         return new(
             id,
             s.Title,
-            s.Visibility,
+            s.Visibility.Name(),
             s.Latency,
             s.ReconnectSeconds,
             s.Slots,

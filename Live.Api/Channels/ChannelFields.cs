@@ -23,7 +23,7 @@ internal static class ChannelFields
             settings = member.Name switch
             {
                 "title" => settings with { Title = issues.ReadsText(member.Value, "title", MaxTitle, out var text) ? text.Trim() : "?" },
-                "visibility" => settings with { Visibility = field.OneOf(Visibilities) },
+                "visibility" => settings with { Visibility = VisibilityNames.Of(field.OneOf(Visibilities)) },
                 "latency" => settings with { Latency = field.OneOf(Latencies) },
                 "reconnectSeconds" => settings with { ReconnectSeconds = field.Count(MaxReconnectSeconds) },
                 "slots" => settings with { Slots = field.Count(MaxSlots) },

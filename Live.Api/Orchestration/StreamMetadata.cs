@@ -6,7 +6,7 @@ internal static class StreamMetadata
     /// <summary>The key whose value viewers must send. The value is a secret and appears in no event.</summary>
     public const string Entitlement = "entitlement";
 
-    private const string Visibility = "visibility";
+    private const string VisibilityKey = "visibility";
 
     public const int MaxEntries = 64;
 
@@ -37,12 +37,12 @@ internal static class StreamMetadata
                 normalized.TryAdd(Entitlement, value);
             }
             else if (
-                key.Equals(Visibility, StringComparison.OrdinalIgnoreCase)
-                && VisibilityOf(value) is ("private" or "unlisted" or "public") and var word
-                && (normalized.GetValueOrDefault(Visibility), word) is not (("private", _) or ("unlisted", "public"))
+                key.Equals(VisibilityKey, StringComparison.OrdinalIgnoreCase)
+                && VisibilityNames.Find(value.ToLowerInvariant()) is { } sent
+                && !(VisibilityNames.Find(normalized.GetValueOrDefault(VisibilityKey)) > sent)
             )
             {
-                normalized[Visibility] = word;
+                normalized[VisibilityKey] = (sent.NeedsToken() ? Visibility.Private : sent).Name(); // no stream is internal
             }
         }
 
@@ -54,7 +54,4 @@ internal static class StreamMetadata
         metadata.Where(pair => !IsEntitlement(pair.Key)).ToDictionary();
 
     public static bool IsEntitlement(string key) => key.Equals(Entitlement, StringComparison.OrdinalIgnoreCase);
-
-    /// <summary>Only videos can be internal. A stream that asks for it must not be open.</summary>
-    private static string VisibilityOf(string value) => value.ToLowerInvariant() is not "internal" and var word ? word : "private";
 }

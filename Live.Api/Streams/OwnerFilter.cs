@@ -15,8 +15,7 @@ internal static class OwnerFilter
         return
             (isChannel ? ChannelIds.IsValid(id) : StreamIds.IsValid(id))
             && await http.RequestServices.GetRequiredService<LiveAudience>().OwnerOfAsync(id, http.RequestAborted) is { } owner
-            && Caller.Of(http.User) is { } caller
-            && (caller.IsAdmin || caller.UserId == owner)
+            && Caller.Of(http.User)?.MayUse(owner) == true
             ? await next(invocation)
             : new MessageResult(Status404NotFound, $"There is no such {(isChannel ? "channel" : "stream")}.", []);
     }

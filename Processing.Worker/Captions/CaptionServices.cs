@@ -1,7 +1,5 @@
-using Lifecycle.Contracts.Jobs;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Transcripts;
-using Processing.Worker.Tasks;
 using VideoPlatform.ServiceDefaults;
 
 namespace Processing.Worker.Captions;
@@ -15,8 +13,6 @@ internal static class CaptionServices
             .AddSingleton(provider => provider.GetOptions<TranscriptionOptions>())
             .AddSingleton<CaptionJobs>()
             .AddSingleton<CaptionInputs>()
-            .AddSingleton<TranscriptionClient>()
-            .AddKeyedSingleton<ITaskHandler, SubtitlesTask>((JobKind.Subtitles, TaskKind.Finalize))
-            .AddKeyedSingleton<ITaskHandler, TranscribeTask>((JobKind.Transcribe, TaskKind.Finalize));
+            .AddSingleton<TranscriptionClient>();
     }
 }

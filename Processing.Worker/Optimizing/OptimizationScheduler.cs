@@ -33,7 +33,7 @@ internal sealed partial class OptimizationScheduler(
             _ => new(null, TimeSpan.Zero),
         };
         var began = time.GetTimestamp();
-        if (await jobs.StartNextAsync(policy, fitness.Capabilities, ct) is { } videoId)
+        if (await jobs.StartNextAsync(policy, fitness.AllEncoders, ct) is { } videoId)
         {
             Log.Started(logger, videoId);
             return;

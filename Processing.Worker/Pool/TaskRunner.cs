@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Lifecycle.Contracts.Videos;
 using Processing.Worker.Tasks;
 using Storage.Protocol.Chunks;
 
@@ -7,7 +6,7 @@ namespace Processing.Worker.Pool;
 
 /// <summary>Runs a claimed task under its lease, and records how the run ended: committed, failed, postponed or released.</summary>
 public sealed partial class TaskRunner(
-    IServiceProvider handlers,
+    TaskHandlers handlers,
     TaskQueue queue,
     TaskOutcomes outcomes,
     ScratchSpace scratch,
@@ -36,7 +35,7 @@ public sealed partial class TaskRunner(
                 ["Attempt"] = task.Attempt,
             }
         );
-        if (!task.IsIdleWork)
+        if (!task.Job.IsIdle)
         {
             metrics.Claimed(task.Kind, task.Waited);
         }
@@ -56,10 +55,7 @@ public sealed partial class TaskRunner(
         try
         {
             using var folder = scratch.Create(task.LeaseToken);
-            var handler = handlers.GetRequiredKeyedService<ITaskHandler>(
-                task.IsIdleWork ? (EditKind.Optimize, task.Kind) : (object)(task.Job, task.Kind)
-            );
-            var end = await handler.RunAsync(new(task, folder.Path, progress, stop.Token));
+            var end = await handlers.Of(task).RunAsync(new(task, folder.Path, progress, stop.Token));
             await faults.PassAsync(FaultPoint.TaskAfterCommit, CancellationToken.None);
             Log.Ended(logger, task.Kind, task.Ordinal, task.VideoId, end, time.GetElapsedTime(started).TotalSeconds);
             if (end == RunEnd.LeaseLost)

@@ -84,7 +84,8 @@ public sealed partial class WorkLoop(
         var free = slots.FreeForTasks;
         ClaimRoom room = new(free, slots.Total, transcoder.MaxConcurrent)
         {
-            Encoders = fitness.Capabilities,
+            Encoders = fitness.AllEncoders,
+            FreeForIdleWork = slots.FreeForIdleWork,
             Extra = slots.AllowsExtra ? [.. _extra.Where(run => run.Value.IsCompleted).Select(run => run.Key)] : [],
         };
         if (free <= 0)
@@ -134,7 +135,7 @@ public sealed partial class WorkLoop(
 
     private void Start(ClaimedTask task, int free, CancellationToken ct)
     {
-        var held = task.IsIdleWork ? slots.BeginIdleWork(task.Slots, ct) : slots.Begin(task.Slots, task.Priority, ct);
+        var held = task.Job.IsIdle ? slots.BeginIdleWork(task.Slots, ct) : slots.Begin(task.Slots, task.Priority, ct);
         _running.Add(PoolSlots.Run(held, slot => runner.RunAsync(task, slot.Stop)));
         if (task.Slots > free)
         {
@@ -158,17 +159,10 @@ public sealed partial class WorkLoop(
     {
         try
         {
-            // A claim that finds nothing takes six statements.
+            // A claim that finds nothing takes several statements.
             if (!pace.IsQuiet || await queue.HasWorkAsync(ct))
             {
-                var id = await identity.GetAsync(ct);
-                var claim = await queue.ClaimAsync(id, room, ct);
-                return claim is { Task: null, IsFull: false } && slots.FreeForIdleWork is > 0 and var unused
-                    ? claim with
-                    {
-                        Task = await queue.ClaimIdleAsync(id, room with { Free = unused }, ct),
-                    }
-                    : claim;
+                return await queue.ClaimAsync(await identity.GetAsync(ct), room, ct);
             }
         }
         catch (Exception exception) when (Outages.IsOutage(exception))

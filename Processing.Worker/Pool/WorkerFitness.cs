@@ -41,8 +41,8 @@ public sealed partial class WorkerFitness(
     /// <summary>ffmpeg's names of the video encoders found by the last check. Empty before the first.</summary>
     public IReadOnlyList<string> Encoders => ffmpeg.Build?.VideoEncoders ?? [];
 
-    /// <summary>What it tells the queue that it can do: its video and audio encoders, and <see cref="MediaPlan.EditLists"/>.</summary>
-    public string[] Capabilities => [.. Encoders, .. ffmpeg.Build?.AudioEncoders ?? [], MediaPlan.EditLists];
+    /// <summary>Its video and audio encoders.</summary>
+    public string[] AllEncoders => [.. Encoders, .. ffmpeg.Build?.AudioEncoders ?? []];
 
     /// <returns><see cref="Fault"/>, after another check if the last one is old.</returns>
     public async Task<WorkerFault?> CheckIfOldAsync(CancellationToken ct) =>

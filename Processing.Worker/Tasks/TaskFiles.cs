@@ -61,7 +61,6 @@ public sealed class TaskFiles(TaskOutcomes outcomes, ObjectStore objects, Worker
         }
 
         var chunks = (await ReadAsync(task, TaskKind.Chunk, TaskJson.Default.TaskOutputChunkResult, ct))
-            .Select(chunk => chunk with { Result = plan.Result.Planned(chunk.Result) })
             .OrderBy(chunk => chunk.Result.Index)
             .ToList();
         return Conformance.SameInit([.. chunks.Select(chunk => chunk.Result)]) is { Passed: false } check

@@ -29,15 +29,13 @@ public sealed class PlanTask(
         var (task, scratch, progress, ct) = context;
         await faults.PassAsync(FaultPoint.TaskPlan, ct);
         using var source = await sources.OpenAsync(task, ct);
-        var settings = task.Job switch
-        {
-            JobKind.Ingest => encoding.WithCaps(JobSettings.Ingest(options)),
-            JobKind.Distribute => JobSettings.Distribute(options),
-            _ => JobSettings.Transcode(options, await jobs.TranscodeConfigAsync(task, ct)),
-        };
+        var settings =
+            task.Job == JobKind.Ingest ? encoding.WithCaps(JobSettings.Ingest(options))
+            : task.Job == JobKind.Distribute ? JobSettings.Distribute(options)
+            : JobSettings.Transcode(options, await jobs.TranscodeConfigAsync(task, ct));
         // Viewers have the old version until a later one is complete, so that needs no opening.
         settings = settings with { Range = task.Range, OpeningSegments = task.Edit is null ? settings.OpeningSegments : 0 };
-        var isSeekable = task is { Job: JobKind.Ingest, Edit: null };
+        var isSeekable = task.Job == JobKind.Ingest && task.Edit is null;
         settings = settings with { AudioPartSegments = isSeekable ? AudioPartSegments : 0 };
         var plan = await planner.PlanAsync(source.File, scratch, settings, progress, ct);
         await digest.AfterPlanAsync(task, plan, source.File, ct);
@@ -51,8 +49,6 @@ public sealed class PlanTask(
     internal static PlannedWork Work(MediaPlan plan, JobKind kind)
     {
         var slots = plan.Video?.Renditions.Max(each => TranscodeFormats.SlotsOf(each.Encoding.Codec, (long)each.Width * each.Height));
-        var audio = OutlineBuilder.AudioTasks(plan);
-        var hasDelay = plan.Video is not null || plan.Audio.Any(track => track.Priming > 0);
         return new(
             [.. plan.Chunks.Select(chunk => chunk.Cost)],
             plan.NeedsAudioTask ? AudioCostPerSecond * plan.DurationSeconds * plan.Audio.Count : null,
@@ -60,9 +56,7 @@ public sealed class PlanTask(
             kind == JobKind.Ingest ? JsonSerializer.Serialize(plan.Source, TaskJson.Default.SourceInfo) : null
         )
         {
-            AudioOrdinals = [.. audio.Select(each => each.Ordinal)],
-            NeedsLaterWorker = hasDelay || audio.Count > 1,
-            Features = hasDelay ? [MediaPlan.EditLists] : [],
+            AudioOrdinals = [.. OutlineBuilder.AudioTasks(plan).Select(each => each.Ordinal)],
             VideoEncoders = [.. plan.Video?.Renditions.Select(each => each.Encoding.Codec).Distinct() ?? []],
             AudioEncoders = [plan.Settings.AudioCodec],
         };

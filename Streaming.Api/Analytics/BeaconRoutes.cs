@@ -30,7 +30,6 @@ internal static class BeaconRoutes
 
     private static async Task<IResult> ReceiveAsync(
         string videoId,
-        string? token,
         HttpRequest request,
         VideoCache videos,
         PlaybackAccess access,
@@ -39,7 +38,7 @@ internal static class BeaconRoutes
     )
     {
         var found = Guid.TryParseExact(videoId, "D", out var id) ? await videos.FindAsync(id, ct) : VideoCache.Unknown;
-        if (found.Private is { } media && await access.FindAsync(media, token, request, ct) is null)
+        if (found.Resource is { } media && await access.WatchAsync(media, request, ct) is null)
         {
             return Problems.UnknownVideo.ToResult();
         }

@@ -22,9 +22,6 @@ public sealed record Caching(StringValues Clients, StringValues GatewaySeconds)
     /// </summary>
     public static readonly Caching Growing = new("public, max-age=1", "1");
 
-    /// <summary>For a refusal that replaces the gateway's copy of what was served before.</summary>
-    public static readonly Caching Replacement = new("no-store", "1");
-
     /// <summary>For answers to a playback token: no cache may show them to anyone else, or after the token has expired.</summary>
     private static readonly Caching _private = new("private, no-store", "0");
 

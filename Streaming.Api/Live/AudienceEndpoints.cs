@@ -74,8 +74,8 @@ internal sealed class AudienceEndpoints(
     {
         _uncached.WriteTo(context.Response.Headers);
         var (channel, stream) = await ReadAsync(context.RouteValue("id")).WaitAsync(context.RequestAborted);
-        var query = stream is null ? null : await QueryAsync(context, stream.Private, stream.Entitlement);
-        if ((channel is null ? query : await QueryAsync(context, channel.Private, null)) is null)
+        var query = stream is null ? null : await QueryAsync(context, stream.Resource);
+        if ((channel is null ? query : await QueryAsync(context, channel.Resource)) is null)
         {
             await Problems.UnknownVideo.ToResult().ExecuteAsync(context);
             return null;
@@ -96,10 +96,10 @@ internal sealed class AudienceEndpoints(
     }
 
     /// <returns>The credential for addresses, or <see langword="null"/> if the request lacks it.</returns>
-    private async ValueTask<string?> QueryAsync(HttpContext context, PrivateMedia? media, string? entitlement) =>
-        media is not null ? (await access.FindAsync(media, context.Request.Query["token"], context.Request, context.RequestAborted))?.Query
-        : Entitlement.IsShown(context.Request, entitlement) ? Entitlement.Query(entitlement)
-        : null;
+    private async ValueTask<string?> QueryAsync(HttpContext context, AccessResource media) =>
+        await access.WatchAsync(media, context.Request, context.RequestAborted) is { } viewer
+            ? viewer.Grant?.Query ?? media.EntitlementQuery
+            : null;
 
     /// <summary>All requests of a second share one read, also a failed one.</summary>
     private Task<(ShownChannel?, ShownStream?)> ReadAsync(string id)

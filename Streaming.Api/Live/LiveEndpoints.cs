@@ -123,7 +123,11 @@ internal sealed class LiveEndpoints(
             : SegmentId.TryParse(context.RouteValue("segmentId"), out var id)
             && view.IsAllowed(id.Track, grant)
             && await FindAsync(context, stream, view, id) is { } segment
-                ? objects.SendAsync(context, segment, (view.Stream.Entitlement is null ? Caching.Immutable : _privateSegment).For(grant))
+                ? objects.SendAsync(
+                    context,
+                    segment,
+                    (view.Stream.Resource.Entitlement is null ? Caching.Immutable : _privateSegment).For(grant)
+                )
             : Problems.UnknownSegment.ToResult().ExecuteAsync(context)
         );
     }
@@ -164,7 +168,7 @@ internal sealed class LiveEndpoints(
             view = (await stream.WaitAsync(later => later.Timeline.Parts.NewestNumber >= id.Index, ct)).Value;
         }
 
-        return view?.Stream.Private == permitted.Stream.Private ? view?.Timeline.Parts.Find(id) : null;
+        return view?.Stream.Resource == permitted.Stream.Resource ? view?.Timeline.Parts.Find(id) : null;
     }
 
     /// <summary>Checks access before the wait and after it. A stream with normal latency ignores the request's directives.</summary>
@@ -206,30 +210,29 @@ internal sealed class LiveEndpoints(
     /// </summary>
     private async ValueTask<(LiveView View, PlaybackGrant? Grant)?> PermittedAsync(HttpContext context, Answer<LiveView> answer)
     {
-        if (answer.Value?.Stream.Private is { } media)
+        if (
+            answer.Value is { } view
+            && await access.WatchAsync(view.Stream.Resource, context.Request, context.RequestAborted) is { } viewer
+        )
         {
-            if (await access.FindAsync(media, context.Request.Query["token"], context.Request, context.RequestAborted) is { } grant)
-            {
-                return (answer.Value, grant);
-            }
-
-            await Problems.UnknownVideo.ToResult().ExecuteAsync(context);
-            return null;
+            return (view, viewer.Grant);
         }
 
-        if (answer.Value is { } view && Entitlement.IsShown(context.Request, view.Stream.Entitlement))
-        {
-            return (view, null);
-        }
-
-        var refusal = answer.Problem
-            ?? Problems.Forbidden.ToResult("The stream is not public. Add its entitlement to the address: ?entitlement=...");
+        var refusal =
+            answer.Value?.Stream.Resource.Visibility.NeedsToken() == true
+                ? Problems.UnknownVideo.ToResult()
+                : answer.Problem
+                    ?? Problems.Forbidden.ToResult("The stream is not public. Add its entitlement to the address: ?entitlement=...");
         await refusal.ExecuteAsync(context);
         return null;
     }
 
     private Task SendAsync(HttpContext context, LiveView view, ServedText text, PlaybackGrant? grant, BlockingReload? reload = null) =>
-        TextAnswer.SendAsync(context, text, (view.Stream.Entitlement is null ? CachingOf(view, reload) : _privatePlaylist).For(grant));
+        TextAnswer.SendAsync(
+            context,
+            text,
+            (view.Stream.Resource.Entitlement is null ? CachingOf(view, reload) : _privatePlaylist).For(grant)
+        );
 
     /// <summary>Lets the gateway use the answer up to the end of the current second, if the hold lasts that long.</summary>
     private Caching CachingOf(LiveView view, BlockingReload? reload)

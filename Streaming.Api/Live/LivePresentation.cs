@@ -25,7 +25,7 @@ internal static class LivePresentation
         var tracks = timeline.Generations.Prepend(newest).SelectMany(generation => generation.Tracks).DistinctBy(track => track.Name);
         return new(PresentationKind.Live, TargetSeconds, stream.HasEnded, [.. tracks.Select(track => track.Row).Select(Present)])
         {
-            Query = Entitlement.Query(stream.Entitlement),
+            Query = stream.Resource.EntitlementQuery,
             Edge = edge,
         };
 

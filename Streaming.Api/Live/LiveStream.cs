@@ -97,7 +97,8 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
             );
         if (
             PollRate.IsHigh
-            && last is { NotReady: null, Edge: null, Stream: { HasEnded: false, Entitlement: null, Private: null } }
+            && last is { NotReady: null, Edge: null, Stream: { HasEnded: false, Resource: var resource } }
+            && Principal.Anonymous.May(AccessAction.Watch, resource)
             && !last.IsHeldThrough(reading.Time.GetUtcNow().ToUnixTimeSeconds())
         )
         {

@@ -28,7 +28,7 @@ internal sealed class PartWindow(LivePartRow[] rows)
         return all.Length == rows.Length ? this : new(Array.FindAll(all, row => row.Number > all[^1].Number - LowLatency.ServedParts));
     }
 
-    /// <returns><see langword="null"/> if the segments continue without parts, as under a worker of an earlier release.</returns>
+    /// <returns><see langword="null"/> if the segments continue without parts.</returns>
     public LiveEdge? EdgeAfter(TimelineSegment last) =>
         Newest?.File is { } file && (file.Sequence > last.Sequence || file.Generation == last.Generation.Number)
             ? new(file.Sequence, Of(file.Sequence, file.Generation, file.Track).Count() - 1)

@@ -50,7 +50,7 @@ internal sealed partial class EarlyVideo(
             planned?.Update(_published);
         }
 
-        _seekable = planned is null ? null : new(planned, row!.State, row.Private);
+        _seekable = planned is null ? null : new(planned, row!.State, row.Resource);
         return row?.State;
     }
 
@@ -83,9 +83,9 @@ internal sealed partial class EarlyVideo(
         {
             _known = null;
         }
-        else if (row.Added.Count > 0 || _known is not { } known || known.Extent != extent || known.From.Private != row.Private)
+        else if (row.Added.Count > 0 || _known is not { } known || known.Extent != extent || known.From.Resource != row.Resource)
         {
-            _known = ServedVideo.Early(_published.List(extent), row.Private);
+            _known = ServedVideo.Early(_published.List(extent), row.Resource);
         }
     }
 

@@ -51,7 +51,7 @@ public sealed class EarlyVideos(
             return await videos.FindAsync(videoId, ct);
         }
 
-        return early.Known is { } known ? new(known, null, known.From.Private) : await videos.FindAsync(videoId, ct);
+        return early.Known is { } known ? new(known, null, known.From.Resource) : await videos.FindAsync(videoId, ct);
     }
 
     /// <param name="maxAge">How old the last read may be.</param>

@@ -86,23 +86,19 @@ public sealed class SeekableEndpoints(
             return default;
         }
 
-        var grant =
-            view.Private is not { } media ? null
-            : media == last.Private ? last.Grant
-            : await access.FindAsync(media, context.Request.Query["token"], context.Request, ct);
-        if (view.Private is not null && grant is null)
+        if ((view.Resource == last.Resource ? last.Viewer : await access.WatchAsync(view.Resource, context.Request, ct)) is not { } viewer)
         {
-            return new(VideoEndpoints.RefuseAsUnknownAsync);
+            return new(Problems.UnknownVideo.ToResult().ExecuteAsync);
         }
 
         return context.Request.RouteValues["segmentId"] is string name
-            ? Segment(view, name, grant)
-            : new(request => SendPlaylistAsync(request, videoId, view, grant));
+            ? Segment(view, name, viewer)
+            : new(request => SendPlaylistAsync(request, videoId, view, viewer.Grant));
     }
 
-    private Look Segment(SeekableView view, string name, PlaybackGrant? grant)
+    private Look Segment(SeekableView view, string name, Principal viewer)
     {
-        var video = view.Video;
+        var (video, grant) = (view.Video, viewer.Grant);
         if (!SegmentId.TryParse(name, out var id) || video.TrackOf(id, grant) is not { } track)
         {
             return new(Problems.UnknownSegment.ToResult().ExecuteAsync);
@@ -110,7 +106,7 @@ public sealed class SeekableEndpoints(
 
         return video.Find(id) is { } segment ? new(context => objects.SendAsync(context, segment, Caching.Immutable.For(grant)))
             : view.State == VideoState.Failed ? new(VideoCache.NotReady(view.State).ExecuteAsync)
-            : new(_pending.ExecuteAsync, WantAsync, view.Private, grant);
+            : new(_pending.ExecuteAsync, WantAsync, view.Resource, viewer);
 
         Task WantAsync(CancellationToken ct) =>
             video.IsFirstToWant(track, id.Index, time.GetTimestamp() / time.TimestampFrequency)
@@ -138,11 +134,11 @@ public sealed class SeekableEndpoints(
 
     /// <param name="Send">The response if the request ends now, or <see langword="null"/> if the video is not seekable.</param>
     /// <param name="Want">Asks for the segment. Set while it is missing.</param>
-    /// <param name="Private">What <paramref name="Grant"/> was verified for.</param>
+    /// <param name="Resource">What <paramref name="Viewer"/> was admitted to.</param>
     private readonly record struct Look(
         RequestDelegate? Send,
         Func<CancellationToken, Task>? Want = null,
-        PrivateMedia? Private = null,
-        PlaybackGrant? Grant = null
+        AccessResource? Resource = null,
+        Principal? Viewer = null
     );
 }

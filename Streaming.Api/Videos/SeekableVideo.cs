@@ -4,8 +4,7 @@ using Streaming.Api.Segments;
 
 namespace Streaming.Api.Videos;
 
-/// <param name="Private">Set if viewers need a playback token.</param>
-internal sealed record SeekableView(SeekableVideo Video, VideoState State, PrivateMedia? Private);
+internal sealed record SeekableView(SeekableVideo Video, VideoState State, AccessResource Resource);
 
 /// <summary>The planned segments of one job, and those of them that are encoded. Thread-safe.</summary>
 internal sealed class SeekableVideo(Guid jobId, VersionOutline outline)

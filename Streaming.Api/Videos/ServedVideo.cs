@@ -30,9 +30,8 @@ public sealed class ServedVideo
 
     private ServedVideo(Catalogue catalogue, PublishedVideo video, EdgeCopy? edge, ServedVideo[] kept)
     {
-        var media = video.Private;
         _kept = kept;
-        From = new(catalogue.Version, edge?.Id, media, video.Revision);
+        From = new(catalogue.Version, edge?.Id, video.Resource, video.Revision);
         Range = video.Range;
         Extent = catalogue.Extent;
         IReadOnlyList<EdgePlace> places = edge is null ? [] : EdgeLayout.Of(catalogue);
@@ -43,7 +42,7 @@ public sealed class ServedVideo
             .. video.Captions.Select(track => new PresentedSubtitles(track, track.SegmentOf(catalogue.Version), catalogue.DurationSeconds)),
         ];
         var presentation = Presentation.Of(catalogue) with { Subtitles = Subtitles };
-        if (media is null)
+        if (!video.Resource.Visibility.NeedsToken())
         {
             _multivariant = HlsWriter.Multivariant(presentation) is { } variants ? new(variants, HlsWriter.ContentType) : null;
             _dash = DashWriter.Manifest(presentation) is { } mpd ? new(mpd, DashWriter.ContentType) : null;
@@ -136,7 +135,7 @@ public sealed class ServedVideo
     }
 
     /// <param name="catalogue">What is finished of a version that is not READY.</param>
-    public static ServedVideo Early(Catalogue catalogue, PrivateMedia? media) =>
+    public static ServedVideo Early(Catalogue catalogue, AccessResource media) =>
         new(catalogue, new(VideoState.Processing, null, "", null, media), null, []);
 
     /// <returns>This version or a replaced one, or <see langword="null"/> if it is not served.</returns>

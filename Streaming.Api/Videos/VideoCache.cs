@@ -67,7 +67,7 @@ public sealed partial class VideoCache(
         if (_slots.TryGetValue(videoId, out var slot) && slot.Video is { } video)
         {
             slot.LastUsed = now;
-            return new(new Answer<ServedVideo>(video, null, video.From.Private));
+            return new(new Answer<ServedVideo>(video, null, video.From.Resource));
         }
 
         if (_refusals.TryGetValue(videoId, out var refusal) && now < refusal.Until)
@@ -142,7 +142,7 @@ public sealed partial class VideoCache(
             );
             if (!await comparisons.RunAsync(within => CatchUpAsync(videoId, within), static _ => false).WaitAsync(ct))
             {
-                return new(null, Problems.Unavailable.ToResult(retryAfterSeconds: UnavailableRetrySeconds), known.Private);
+                return new(null, Problems.Unavailable.ToResult(retryAfterSeconds: UnavailableRetrySeconds), known.Resource);
             }
         }
 
@@ -180,9 +180,9 @@ public sealed partial class VideoCache(
                         ready.EdgeCopy is { } copyId ? edge.Open(copyId) : null
                     ),
                     null,
-                    ready.Private
+                    ready.Resource
                 ),
-                var other => new(null, NotReady(other.State), other.Private),
+                var other => new(null, NotReady(other.State), other.Resource),
             };
             Keep(videoId, slot, answer);
             return answer;

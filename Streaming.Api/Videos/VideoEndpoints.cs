@@ -87,14 +87,12 @@ public sealed class VideoEndpoints(
                         ? await early.FindAsync(videoId, context.Request.RouteValues["segmentId"] as string, context.RequestAborted)
                     : await videos.FindAsync(videoId, context.RequestAborted);
                 answer = await ChooseVersionAsync(context, videoId, answer);
-                PlaybackGrant? grant = null;
-                if (answer.Private is { } media)
-                {
-                    grant = await access.FindAsync(media, context.Request.Query["token"], context.Request, context.RequestAborted);
-                    answer = grant is null ? VideoCache.Unknown : answer;
-                }
-
-                await (answer.Value is { } video ? send(context, video, grant) : RefuseAsync(context, answer));
+                var viewer = answer.Resource is { } media ? await access.WatchAsync(media, context.Request, context.RequestAborted) : null;
+                await (
+                    answer.Resource is not null && viewer is null ? VideoCache.Unknown.Problem!.ExecuteAsync(context)
+                    : answer.Value is { } video ? send(context, video, viewer!.Grant)
+                    : answer.Problem!.ExecuteAsync(context)
+                );
             });
     }
 
@@ -115,24 +113,8 @@ public sealed class VideoEndpoints(
 
         return answer.Value?.At(version ?? 1) is { } chosen ? answer with { Value = chosen }
             : answer.Value is null || version is null ? answer
-            : new(null, (values.ContainsKey("track") ? Problems.UnknownTrack : Problems.UnknownSegment).ToResult(), answer.Private);
+            : new(null, (values.ContainsKey("track") ? Problems.UnknownTrack : Problems.UnknownSegment).ToResult(), answer.Resource);
     }
-
-    /// <summary>
-    /// Refuses a request. The gateway never passes on a client's <c>If-None-Match</c>, and sends its own when a copy has expired. If the
-    /// video is unknown by then, the refusal replaces that copy, which the gateway of release 09ba5978 would serve in an outage.
-    /// </summary>
-    private static Task RefuseAsync(HttpContext context, Answer<ServedVideo> answer)
-    {
-        if (answer == VideoCache.Unknown && context.Request.Headers.IfNoneMatch.Count > 0)
-        {
-            Caching.Replacement.WriteTo(context.Response.Headers);
-        }
-
-        return answer.Problem!.ExecuteAsync(context);
-    }
-
-    internal static Task RefuseAsUnknownAsync(HttpContext context) => RefuseAsync(context, VideoCache.Unknown);
 
     private Task SendManifestAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant) =>
         SendManifestAsync(context, video, grant, video.Multivariant(grant));

@@ -26,7 +26,7 @@ internal sealed class ImportCreation(
 
         // Keyed, because a plain hash would let a reader of the database guess the URL's password.
         var hash = credentials.PseudonymOf(
-            string.Join('\0', [url.AbsoluteUri, fields.Title, fields.Description, fields.Visibility, .. fields.Tags ?? []])
+            string.Join('\0', [url.AbsoluteUri, fields.Title, fields.Description, fields.Visibility?.Name(), .. fields.Tags ?? []])
         );
         if (await RepeatAsync() is { } repeated)
         {

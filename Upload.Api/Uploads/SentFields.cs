@@ -80,35 +80,35 @@ internal sealed class SentFields(HttpContext context)
             return null;
         }
 
-        var visibility = _texts.GetValueOrDefault("visibility");
+        var visibility = VisibilityNames.Find(_texts.GetValueOrDefault("visibility"));
         if (_hasTwoVisibilities)
         {
             return "visibility was sent twice with different values. Send it once.";
         }
 
-        if (visibility is not null && !VideoPatch.Visibilities.Contains(visibility))
+        if (visibility is null && _texts.ContainsKey("visibility"))
         {
             return VideoPatch.VisibilityRule;
         }
 
         var widest = token is null
-            ? OwnerFields.Public
-            : fields.Visibility ?? context.RequestServices.GetRequiredService<IOptions<VideoOptions>>().Value.DefaultVisibility;
-        var isAllowed = VideoPatch.Visibilities.SkipWhile(each => each != widest).Contains(visibility);
+            ? Visibility.Public
+            : fields.Visibility
+                ?? VisibilityNames.Of(context.RequestServices.GetRequiredService<IOptions<VideoOptions>>().Value.DefaultVisibility);
         var description = _texts.GetValueOrDefault("description");
         var tags = _tags.Count > 0 ? VideoPatch.ReadTags(_tags) : null;
         fields = new(
             Keep("title", fields.Title ?? (VideoPatch.IsTitle(Title) ? Title : null)),
             Keep("description", fields.Description ?? (VideoPatch.IsDescription(description) ? description : null)),
             fields.Tags ?? tags,
-            isAllowed ? visibility : fields.Visibility
+            visibility >= widest ? visibility : fields.Visibility
         );
         if (_tags.Count > 0 && tags?.SequenceEqual(fields.Tags!) != true)
         {
             context.Response.ReportIgnored("tags");
         }
 
-        Keep("visibility", fields.Visibility);
+        Keep("visibility", fields.Visibility?.Name());
 
         return null;
     }

@@ -44,8 +44,7 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
             _ => StatusCodes.Status500InternalServerError,
         };
 
-    /// <summary>An API of an earlier release, during an upgrade, lacks the route and has the defaults.</summary>
-    public async Task<SignInOptions> SignInOptionsAsync() => await FindAsync<SignInOptions>(SignInOptions.Path) ?? SignInOptions.Default;
+    public Task<SignInOptions> SignInOptionsAsync() => GetAsync<SignInOptions>(SignInOptions.Path);
 
     /// <param name="accept">A status besides 2xx whose body is the resource too.</param>
     public Task<T> GetAsync<T>(string path, HttpStatusCode? accept = null) =>

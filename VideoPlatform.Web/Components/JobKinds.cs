@@ -13,6 +13,7 @@ internal static class JobKinds
             "edge" => Text("Copy on the storage nodes"),
             "subtitles" => Text("Subtitles from the video file"),
             "transcribe" => Text("Automatic captions"),
-            _ => Text("Adaptive stream"),
+            "ingest" => Text("Adaptive stream"),
+            _ => kind,
         };
 }

@@ -23,12 +23,7 @@ public static class StorageMetadata
         builder.AddServiceDefaults(Outages.IsOutage).AddPostgres("storagedb", DatabaseConnections);
         var services = builder.Services;
         services.AddDetailErrors();
-        services.AddSingleton(provider => new SchemaMigrations(
-            provider.GetRequiredService<NpgsqlDataSource>(),
-            provider.GetRequiredService<ILogger<SchemaMigrations>>(),
-            typeof(StorageMetadata).Assembly
-        ));
-        services.AddSingleton<FaultPoints>().AddHostedService<SchemaWait>();
+        services.AddSingleton<FaultPoints>().AddSchemaWait(typeof(StorageMetadata).Assembly);
 
         // 2. Settings, validated at startup.
         services.AddSingleton<IValidateOptions<MetadataOptions>, MetadataOptionsRules>();

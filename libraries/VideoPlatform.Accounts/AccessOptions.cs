@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Access;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -25,7 +26,9 @@ public sealed class AccessOptions
     /// Null if it was requested without an account. All callers can use it while <see cref="OpenStreams"/> is true.
     /// </param>
     public bool MayUseStream(Caller? caller, Guid? ownerId) =>
-        caller is { IsAdmin: true } || (ownerId is null ? OpenStreams == true : caller?.UserId == ownerId);
+        Caller
+            .PrincipalOf(caller)
+            .May(AccessAction.Manage, new(ownerId, Visibility.Private) { IsOpenToAll = ownerId is null && OpenStreams == true });
 
     /// <summary>Refuses invalid credentials, and requests without credentials unless access is open.</summary>
     private static bool Refuses(HttpRequest request, Caller? caller, bool? isOpen) =>

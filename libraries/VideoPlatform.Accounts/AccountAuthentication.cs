@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using System.Text.Encodings.Web;
+using Lifecycle.Contracts.Access;
 using Lifecycle.Store.Accounts;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
@@ -121,8 +122,16 @@ public sealed record Caller(Guid UserId, bool IsAdmin, string Tier = User.Defaul
     public static bool IsRefused(HttpRequest request, Caller? caller) =>
         caller is null && (request.Headers.Authorization.Count > 0 || request.Headers.ContainsKey("X-API-Key"));
 
-    /// <param name="ownerId">Null if there is no owner. Then only admins have access.</param>
-    public bool MayUse(Guid? ownerId) => IsAdmin || ownerId == UserId;
+    public static Principal PrincipalOf(Caller? caller) =>
+        caller is null ? Principal.Anonymous : new(caller.UserId, caller.IsAdmin, caller.LoginId is not null);
+
+    /// <summary>Treats an API key as no account, for a page's content that a program might publish.</summary>
+    public static Principal VisitorOf(Caller? caller) => PrincipalOf(caller?.LoginId is null ? null : caller);
+
+    public bool MayManage(AccessResource resource) => PrincipalOf(this).May(AccessAction.Manage, resource);
+
+    /// <summary>Decides the same for what has only an owner, such as a job or a webhook.</summary>
+    public bool MayUse(Guid? ownerId) => MayManage(new(ownerId, Visibility.Private));
 
     /// <summary>Lets routes have a <see cref="Caller"/> parameter.</summary>
     public static ValueTask<Caller?> BindAsync(HttpContext context) => ValueTask.FromResult(Of(context.User));

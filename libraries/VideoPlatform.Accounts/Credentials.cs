@@ -28,7 +28,7 @@ public sealed class Credentials(IOptions<AccountOptions> options, TimeProvider t
 {
     private const string KeyPrefix = "vpk";
 
-    /// <summary>{"alg":"HS256","typ":"JWT"}. Earlier releases accept no other header, so the keys must have no id.</summary>
+    /// <summary>{"alg":"HS256","typ":"JWT"}. Issued tokens have this header, so the keys have no id.</summary>
     private const string Header = "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.";
 
     private static readonly JsonWebTokenHandler _tokens = new() { MaximumTokenSizeInBytes = 1024 };

@@ -27,6 +27,10 @@ public sealed partial class SchemaMigrations(NpgsqlDataSource database, ILogger<
 
     private static readonly TimeSpan _retryAfter = TimeSpan.FromSeconds(1);
 
+    /// <summary>Returns the name of the table of applied migrations. In videodb, migration 051 changes it.</summary>
+    public static Task<string?> TableAsync(NpgsqlConnection connection, CancellationToken ct) =>
+        connection.ScalarAsync<string>("select coalesce(to_regclass('applied_migrations')::text, 'schema_migrations')", [], ct);
+
     /// <returns>The first migration that was not applied, or <see langword="null"/> if the schema is complete.</returns>
     public async Task<string?> FindMissingAsync(CancellationToken ct)
     {
@@ -47,7 +51,7 @@ public sealed partial class SchemaMigrations(NpgsqlDataSource database, ILogger<
         }
     }
 
-    /// <returns>False if a transaction of a service kept a table busy.</returns>
+    /// <returns>False if a service kept a table busy, or must be stopped first.</returns>
     private async Task<bool> TryApplyAsync(CancellationToken ct)
     {
         await using var connection = await database.OpenConnectionAsync(ct);
@@ -94,17 +98,17 @@ public sealed partial class SchemaMigrations(NpgsqlDataSource database, ILogger<
             }
 
             await connection.ExecuteAsync(sql, [], ct);
-            await connection.ExecuteAsync("insert into schema_migrations (name, checksum) values ($1, $2)", [name, checksum], ct);
+            await connection.ExecuteAsync($"insert into {await TableAsync(connection, ct)} values ($1, $2)", [name, checksum], ct);
             Log.MigrationApplied(logger, name);
         }
 
-        await connection.ExecuteAsync(Read(Grants), [], ct);
+        await connection.ExecuteAsync(scripts.ReadSql(Grants), [], ct);
     }
 
     private static async Task<Dictionary<string, string>> AppliedAsync(NpgsqlConnection connection, CancellationToken ct) =>
         (
             await connection.ListAsync(
-                "select name, checksum from schema_migrations",
+                $"select name, checksum from {await TableAsync(connection, ct)}",
                 [],
                 row => KeyValuePair.Create(row.GetString(0), row.GetString(1)),
                 ct
@@ -116,20 +120,14 @@ public sealed partial class SchemaMigrations(NpgsqlDataSource database, ILogger<
             .GetManifestResourceNames()
             .Where(name => char.IsAsciiDigit(name[0]))
             .Order(StringComparer.Ordinal)
-            .Select(name => (name, Read(name)));
-
-    private string Read(string name)
-    {
-        using StreamReader reader = new(scripts.GetManifestResourceStream(name)!);
-        return reader.ReadToEnd();
-    }
+            .Select(name => (name, scripts.ReadSql(name)));
 
     private static partial class Log
     {
         [LoggerMessage(LogLevel.Information, "Applied migration {Name}")]
         public static partial void MigrationApplied(ILogger logger, string name);
 
-        [LoggerMessage(LogLevel.Information, "A table is busy; the migrations are tried again: {Reason}")]
+        [LoggerMessage(LogLevel.Information, "The migrations wait, and are tried again: {Reason}")]
         public static partial void TableBusy(ILogger logger, string reason);
     }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
 using Npgsql;
 
 namespace VideoPlatform.Data;
@@ -115,6 +116,13 @@ public static class Sql
     /// </summary>
     public static Task AllowIdleAsync(this NpgsqlConnection connection, CancellationToken ct) =>
         connection.ExecuteAsync("set local idle_in_transaction_session_timeout = '5min'", [], ct);
+
+    /// <summary>Reads an embedded <c>.sql</c> file.</summary>
+    public static string ReadSql(this Assembly assembly, string name)
+    {
+        using StreamReader reader = new(assembly.GetManifestResourceStream(name)!);
+        return reader.ReadToEnd();
+    }
 
     public static T? GetNullable<T>(this NpgsqlDataReader reader, int column) =>
         reader.IsDBNull(column) ? default : reader.GetFieldValue<T>(column);

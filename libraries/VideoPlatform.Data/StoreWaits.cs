@@ -1,3 +1,6 @@
+using System.Reflection;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace VideoPlatform.Data;
@@ -6,15 +9,12 @@ public static partial class StoreWaits
 {
     private static readonly TimeSpan _between = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Waits until the step "migrations" has applied every migration of this build.</summary>
-    public static Task UntilMigratedAsync(SchemaMigrations migrations, TimeProvider time, ILogger logger, CancellationToken ct) =>
-        UntilDoneAsync(
-            "schema",
-            async within => await migrations.FindMissingAsync(within) is { } missing ? $"migration {missing} has not been applied" : null,
-            time,
-            logger,
-            ct
-        );
+    /// <summary>Starts no later hosted service, and no server, before the step "migrations" has applied all of this build's.</summary>
+    public static IServiceCollection AddSchemaWait(this IServiceCollection services, Assembly scripts) =>
+        services.AddHostedService(provider => new SchemaWait(
+            ActivatorUtilities.CreateInstance<SchemaMigrations>(provider, scripts),
+            provider
+        ));
 
     /// <summary>Repeats <paramref name="work"/> until it is done, even while its store is unavailable.</summary>
     /// <param name="work">Returns why it is not done yet, or null.</param>
@@ -50,6 +50,20 @@ public static partial class StoreWaits
 
             await Task.Delay(_between, time, ct);
         }
+    }
+
+    private sealed class SchemaWait(SchemaMigrations migrations, IServiceProvider services) : IHostedService
+    {
+        public Task StartAsync(CancellationToken cancellationToken) =>
+            UntilDoneAsync(
+                "schema",
+                async ct => await migrations.FindMissingAsync(ct) is { } missing ? $"migration {missing} has not been applied" : null,
+                services.GetRequiredService<TimeProvider>(),
+                services.GetRequiredService<ILogger<SchemaMigrations>>(),
+                cancellationToken
+            );
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }
 
     private static partial class Log

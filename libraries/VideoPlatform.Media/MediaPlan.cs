@@ -11,9 +11,6 @@ namespace VideoPlatform.Media;
 /// </summary>
 public sealed record MediaPlan : IJsonOnDeserialized
 {
-    /// <summary>What a worker must list to continue a plan with a delay. Those of earlier releases do not (ADR 63).</summary>
-    public const string EditLists = "edit-lists";
-
     private VideoPlan? _video;
 
     public required MediaSettings Settings { get; init; }
@@ -114,17 +111,6 @@ public sealed record MediaPlan : IJsonOnDeserialized
                 Video = Video! with { Renditions = [.. Video.Renditions.Where(rendition => names.Contains(rendition.Name))] },
             }
             : this;
-
-    /// <summary>
-    /// Leaves out what another chunk has. During an upgrade, workers that do not know the opening yet encode every chunk in all renditions.
-    /// </summary>
-    public ChunkResult Planned(ChunkResult result) =>
-        Chunks[result.Index].Renditions is { } names
-            ? result with
-            {
-                Renditions = [.. result.Renditions.Where(part => names.Contains(part.Name))],
-            }
-            : result;
 }
 
 /// <summary>What the probe found. Stored as the version's probe data.</summary>

@@ -64,7 +64,7 @@ public sealed record MediaSettings
     /// <summary>x264's constant rate factor. Each rung's maximum rate caps it.</summary>
     public double Crf { get; init; } = 22;
 
-    /// <summary>For rungs without their own. Workers of earlier releases encode every rendition this way.</summary>
+    /// <summary>For rungs without their own.</summary>
     internal VideoEncoding DefaultEncoding =>
         new(VideoCodec, "yuv420p", Preset, EncoderProfile.Codec(VideoCodec).CrfLike(Crf), VideoBitrate) { Tuning = Tuning };
 

@@ -391,7 +391,7 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
     [InlineData("segment/v1-480p-00000.m4s?entitlement=one", "private", 240_000, false)]
     [InlineData("../my-long-show/manifest/480p", "no-cache", 250_000, true)]
     [InlineData("../my-long-show/manifest/480p?entitlement=one", "private, no-cache", 260_000, false)]
-    public async Task The_padding_of_an_older_replica_does_not_reach_clients(string target, string caching, int bytes, bool isCached)
+    public async Task The_padding_in_an_older_cache_file_does_not_reach_clients(string target, string caching, int bytes, bool isCached)
     {
         gateway.Handler = (_, context) =>
         {

@@ -42,7 +42,8 @@ public sealed class EdgeCopyTests(SharedStore shared) : IClassFixture<SharedStor
         Assert.Equal(RunEnd.Committed, await Outcomes.CompleteJobAsync(task, Ct));
         Assert.Equal(EdgeState.Ready, await StateAsync(video));
         Assert.Equal(task.JobId, (await _store.Get<VideoStore>().PublishedAsync(video, Ct))!.EdgeCopy);
-        Assert.Equal(new ServedFrom(1, task.JobId), (await _store.Get<VideoStore>().ServedAmongAsync([video], Ct))[video]);
+        var served = (await _store.Get<VideoStore>().ServedAmongAsync([video], Ct))[video];
+        Assert.Equal((1, task.JobId), (served.Version, served.EdgeCopy));
         Assert.Null((await _store.Get<TaskQueue>().ClaimAsync("worker-0", ClaimRoom.Any, Ct)).Task);
         Assert.Empty(await Copies.ListUnwantedAsync(Batch, Ct));
     }
@@ -145,7 +146,7 @@ public sealed class EdgeCopyTests(SharedStore shared) : IClassFixture<SharedStor
     [Theory]
     [InlineData("delete from edge_copies where video_id = $1")] // as after a restore from a backup
     [InlineData("update edge_copies set is_wanted = false where video_id = $1")]
-    [InlineData("update videos set visibility = 'private' where id = $1", "update videos set visibility = 'public' where id = $1")]
+    [InlineData("update videos set privacy = 'private' where id = $1", "update videos set privacy = 'public' where id = $1")]
     public async Task A_wanted_copy_is_placed_again_however_it_was_lost_and_then_no_longer_looked_for(params string[] changes)
     {
         var video = await _store.ReadyAsync();

@@ -49,7 +49,7 @@ public sealed class LargeTablesTests(Servers servers)
     private static readonly string[] _copyChecks =
     [
         "select e.video_id from edge_copies e join videos v",
-        "c.withdrawn_at is null and v.visibility = 'private'",
+        "c.withdrawn_at is null and not (v.privacy",
         "(v.state = 'DELETED' or c.withdrawn_at is not null)",
     ];
 
@@ -243,7 +243,6 @@ public sealed class LargeTablesTests(Servers servers)
         await store.Get<TaskQueue>().ClaimAsync("worker-0", ClaimRoom.Any, Ct);
         await store.Get<TaskQueue>().DepthAsync(Ct);
         await store.Get<TaskQueue>().HasWorkAsync(Ct);
-        await store.Get<TaskQueue>().ClaimIdleAsync("worker-0", ClaimRoom.Any, Ct);
         await store.Get<EdgeCopies>().ReconcileAsync(100, 10, Ct);
         await store.Get<EdgeCopies>().ListUnwantedAsync(10, Ct);
         await store.Get<ChunkUploads>().CountActiveAsync(Ct);

@@ -20,7 +20,7 @@ public sealed class MigrationTests(Servers servers)
         await using var source = NpgsqlDataSource.Create(await MigratedDatabase.CreateAsync(servers.Postgres, PlatformDatabase.Videos, Ct));
         await using var service = await source.OpenConnectionAsync(Ct);
         await using var transaction = await service.BeginTransactionAsync(Ct);
-        await service.ExecuteAsync("lock table schema_migrations", [], Ct);
+        await service.ExecuteAsync("lock table applied_migrations", [], Ct);
 
         var migrating = PlatformDatabase.Videos.MigrateAsync(source, NullLoggerFactory.Instance, Ct);
         await WaitingAsync(1);

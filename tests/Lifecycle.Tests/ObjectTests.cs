@@ -24,6 +24,7 @@ public sealed class ObjectTests(SharedStore shared) : IClassFixture<SharedStore>
     public ValueTask DisposeAsync() => default;
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_file_beyond_one_PUT_goes_in_parts_and_comes_back_as_it_was()
     {
         using TemporaryFile file = new((64 << 20) + 12_345);
@@ -140,7 +141,7 @@ public sealed class ObjectTests(SharedStore shared) : IClassFixture<SharedStore>
         {
             await using var transaction = await _store.Database.BeginAsync(Ct);
             var locked = (await transaction.LockVideoAsync(video, Ct))!;
-            await transaction.Connection.ExecuteAsync("update videos set visibility = 'private' where id = $1", [video], Ct);
+            await transaction.Connection.ExecuteAsync("update videos set privacy = 'private' where id = $1", [video], Ct);
             await transaction.VisibilityChangedAsync(locked, Ct);
             await transaction.CommitAsync(Ct);
         }

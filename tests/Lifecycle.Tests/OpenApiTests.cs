@@ -106,6 +106,7 @@ public sealed class OpenApiTests(SharedStore shared) : IClassFixture<SharedStore
                 handlers[name]
                     .ParameterDescriptions.Where(parameter => parameter.Source == BindingSource.Query)
                     .Select(parameter => parameter.Name)
+                    .Union(row.Parameters.Select(parameter => parameter.Name).Where(name => name == "token")) // PlaybackAccess reads it
                     .Order(StringComparer.Ordinal),
                 row.Parameters.Where(parameter => parameter.In == "query").Select(parameter => parameter.Name).Order(StringComparer.Ordinal)
             );

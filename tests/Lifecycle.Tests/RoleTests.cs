@@ -9,7 +9,7 @@ public sealed class RoleTests(Servers servers)
 {
     [Theory]
     [InlineData("upload_api", "create table mine (id int)")]
-    [InlineData("upload_api", "delete from schema_migrations")]
+    [InlineData("upload_api", "delete from applied_migrations")]
     [InlineData("upload_api", "create role intruder superuser")]
     [InlineData("live_api", "select password_hash from users")]
     [InlineData("live_api", "update users set role = 'admin'")]

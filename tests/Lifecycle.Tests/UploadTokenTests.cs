@@ -29,7 +29,7 @@ public sealed class UploadTokenTests(SharedStore shared) : TwoReplicaTests(share
         Assert.Equal(
             [(videos[0], "UPLOADED", "Jane's film", "private")],
             await Store.QueryAsync(
-                "select id, state, title, visibility from videos where owner_id = $1",
+                "select id, state, title, privacy from videos where owner_id = $1",
                 row => (row.GetGuid(0), row.GetString(1), row.GetString(2), row.GetString(3)),
                 Client.UserId
             )

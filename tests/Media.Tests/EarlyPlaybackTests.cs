@@ -33,6 +33,7 @@ public sealed class EarlyPlaybackTests
 
     /// <summary>The noise needs more than the rung's rate, so each half spends all of its buffer.</summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("keyint=25")]
     [InlineData("keyint=250")]
     [InlineData("keyint=24:min-keyint=24:open-gop=1:bframes=3:b-adapt=0")]
@@ -108,22 +109,6 @@ public sealed class EarlyPlaybackTests
         var plan = await Pipeline.PlanAsync(await ClipAsync(), settings);
         Assert.Equal(2, plan.Video!.Renditions.Count);
         Assert.False(plan.HasOpening);
-    }
-
-    /// <summary>During an upgrade, some workers do not know the opening yet.</summary>
-    [Fact]
-    public async Task Renditions_that_another_chunk_has_are_left_out()
-    {
-        var source = await ClipAsync();
-        var plan = await Pipeline.PlanAsync(source, _settings);
-        var older = plan with { Chunks = [.. plan.Chunks.Select(chunk => chunk with { Renditions = null })] };
-        var result = await new ChunkEncoder(Pipeline.Ffmpeg).EncodeAsync(older, 0, new(source), Sources.NewFolder("older"), null, Ct);
-        Assert.Equal(["180p", "120p"], NamesOf(result));
-        Assert.Equal(["180p"], NamesOf(plan.Planned(result)));
-        Assert.Equal(["120p"], NamesOf(plan.Planned(result with { Index = 2 })));
-        Assert.Equal(["180p", "120p"], NamesOf(plan.Planned(result with { Index = 3 })));
-
-        static IEnumerable<string> NamesOf(ChunkResult result) => result.Renditions.Select(part => part.Name);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public static class FinishedVideos
         $$"""
             set session_replication_role = replica;
             create function pg_temp.id(n int) returns uuid language sql immutable as 'select lpad(to_hex(n), 32, ''0'')::uuid';
-            insert into videos (id, state, sequence, version, file_name, source_bytes, owner_id, visibility, created_at, updated_at)
+            insert into videos (id, state, sequence, version, file_name, source_bytes, owner_id, privacy, created_at, updated_at)
             select pg_temp.id(n), case when n % 1000 = 1 or n <= 25 then 'FAILED' else 'READY' end, {{historyRows}}, 1, 'a.mp4', 1000,
                 (select id from users where role = 'user' order by id offset (n % 1000 = 0)::int limit 1),
                 case when n % 10 = 0 then 'public' else 'unlisted' end, at, at

@@ -35,6 +35,7 @@ public sealed partial class Site : IAsyncLifetime
     {
         await _api.StartAsync(Ct);
         Answer("/api/v1/auth/me", 200, Fixtures.Me);
+        Answer("/api/v1/auth/options", 200, """{"registration":"open","email_domains":[],"password_login":true}""");
         _web = VideoPlatform.Web.WebClient.Build([
             "--urls",
             "http://127.0.0.1:0",

@@ -111,11 +111,11 @@ internal sealed class SourceUpload(
     {
         var refusal = form.Fields.Read(video.Token, out var fields)
             ?? (
-                !OwnerFields.NeedsToken(fields.Visibility) ? null
+                fields.Visibility is not { } visibility || !visibility.NeedsToken() ? null
                 : video.OwnerId is null
-                    ? $"visibility can be {fields.Visibility} only with an account: the owner's keys sign the playback tokens."
+                    ? $"visibility can be {visibility.Name()} only with an account: the owner's keys sign the playback tokens."
                 : file.Api == FormApi.VStack
-                    ? $"visibility cannot be {fields.Visibility}, because storage nodes serve everyone. Name the file's field 'file'."
+                    ? $"visibility cannot be {visibility.Name()}, because storage nodes serve everyone. Name the file's field 'file'."
                 : null
             );
         return refusal is null ? fields : throw new BodyException(Problems.InvalidField, refusal);

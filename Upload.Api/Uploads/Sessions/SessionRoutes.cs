@@ -265,7 +265,9 @@ public static class SessionRoutes
     private static string HashOf(UploadFields fields) =>
         Convert.ToHexString(
             SHA256.HashData(
-                Encoding.UTF8.GetBytes(string.Join('\0', [fields.Title, fields.Description, fields.Visibility, .. fields.Tags ?? []]))
+                Encoding.UTF8.GetBytes(
+                    string.Join('\0', [fields.Title, fields.Description, fields.Visibility?.Name(), .. fields.Tags ?? []])
+                )
             )
         );
 

@@ -44,7 +44,7 @@ public sealed record UploadTokenBody(
             token.ExpiresAt,
             token.MaxBytes,
             token.Fields.Title,
-            token.Replaces is null ? token.Fields.Visibility : null,
+            token.Replaces is null ? token.Fields.Visibility?.Name() : null,
             token.Fields.Description,
             token.Fields.Tags,
             null,

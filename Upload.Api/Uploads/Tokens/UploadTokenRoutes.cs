@@ -82,14 +82,9 @@ public static class UploadTokenRoutes
         }
 
         var replaces = request.Replaces is null ? default(Guid?) : Guid.Parse(request.Replaces);
-        if (replaces is { } videoId)
+        if (replaces is { } videoId && (await versions.CanReplaceAsync(videoId, caller.UserId, ct)).Refusal() is { } refusal)
         {
-            if ((await versions.CanReplaceAsync(videoId, caller.UserId, ct)).Refusal() is { } refusal)
-            {
-                return refusal;
-            }
-
-            request = request with { Visibility = "private" }; // for a replica of release 09ba5978, which would make a new video
+            return refusal;
         }
 
         var (secret, hash) = UploadTokenAccess.NewSecret();
@@ -97,7 +92,12 @@ public static class UploadTokenRoutes
             caller.UserId,
             hash,
             request.MaxBytes ?? options.Value.MaxBytes,
-            new(request.Title, request.Description, request.Tags is null ? null : VideoPatch.ReadTags(request.Tags), request.Visibility),
+            new(
+                request.Title,
+                request.Description,
+                request.Tags is null ? null : VideoPatch.ReadTags(request.Tags),
+                VisibilityNames.Find(request.Visibility)
+            ),
             replaces,
             TimeSpan.FromSeconds(request.ExpiresIn ?? DefaultSeconds),
             options.Value.MaxTokens,
@@ -139,7 +139,7 @@ public static class UploadTokenRoutes
         : request.Title is { } title && !VideoPatch.IsTitle(title) ? VideoPatch.TitleRule
         : request.Description is { } description && !VideoPatch.IsDescription(description) ? VideoPatch.DescriptionRule
         : request.Tags is { } tags && VideoPatch.ReadTags(tags) is null ? VideoPatch.TagRule
-        : request.Visibility is { } visibility && !VideoPatch.Visibilities.Contains(visibility) ? VideoPatch.VisibilityRule
+        : request.Visibility is { } visibility && VisibilityNames.Find(visibility) is null ? VideoPatch.VisibilityRule
         : request.Replaces is { } id && !Guid.TryParseExact(id, "D", out _) ? "replaces must be the id of a video."
         : request is { Replaces: not null } and not { Title: null, Description: null, Tags: null, Visibility: null }
             ? "A replacement keeps the video's title, description, tags and visibility. Change them with PATCH."

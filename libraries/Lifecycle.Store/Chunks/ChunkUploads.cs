@@ -82,10 +82,10 @@ public sealed class ChunkUploads(LifecycleDatabase database)
     {
         foreach (
             var (videoId, jobId) in await database.Source.ListAsync(
-                """
+                $"""
                 select v.id, j.id from chunk_uploads c join videos v on v.id = c.video_id
                 cross join lateral (select id from jobs where video_id = v.id and kind = 'distribute' order by sequence desc limit 1) j
-                where c.is_suspect and c.withdrawn_at is null and v.visibility = 'private' limit $1
+                where c.is_suspect and c.withdrawn_at is null and not {AccessSql.IsOpen} limit $1
                 """,
                 [most],
                 row => (row.GetGuid(0), row.GetGuid(1)),
@@ -97,9 +97,9 @@ public sealed class ChunkUploads(LifecycleDatabase database)
             if (
                 await transaction.LockVideoAsync(videoId, ct) is { } video
                 && await transaction.Connection.ExecuteAsync(
-                    """
+                    $"""
                     update chunk_uploads set withdrawn_at = now()
-                    where video_id = $1 and exists (select from videos where id = $1 and visibility = 'private')
+                    where video_id = $1 and exists (select from videos v where id = $1 and not {AccessSql.IsOpen})
                     """,
                     [videoId],
                     ct

@@ -13,7 +13,6 @@ public sealed partial class ClockSteps(LifecycleDatabase database, ILogger<Clock
     [
         ("tasks", "lease_until"),
         ("tasks", "run_after"),
-        ("tasks", "later_run_after"),
         ("live_sessions", "lease_until"),
         ("live_sessions", "run_after"),
         ("live_sessions", "held_until"),
@@ -25,7 +24,7 @@ public sealed partial class ClockSteps(LifecycleDatabase database, ILogger<Clock
         ("upload_sessions", "lock_until"),
         ("rate_buckets", "full_at"),
         ("rate_buckets", "seen_at"),
-        ("all_sweeps", "due"),
+        ("sweeps", "due"),
     ];
 
     public async Task PassAsync(CancellationToken ct)

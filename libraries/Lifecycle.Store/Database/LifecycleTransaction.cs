@@ -101,15 +101,12 @@ public sealed class LifecycleTransaction(
     /// <summary>Locks the job's row. The video must be locked first.</summary>
     public Task<LockedJob?> LockJobAsync(Guid jobId, CancellationToken ct) =>
         connection.FirstAsync(
-            """
-            select video_id, coalesce(later_kind, kind), state, version, trace_parent, priority, sequence
-            from jobs where id = $1 for update
-            """,
+            "select video_id, kind, state, version, trace_parent, priority, sequence from jobs where id = $1 for update",
             [jobId],
             row => new LockedJob(
                 jobId,
                 row.GetGuid(0),
-                JobLifecycle.ParseKind(row.GetString(1)),
+                JobKind.Of(row.GetString(1)),
                 JobLifecycle.Table.Parse(row.GetString(2)),
                 row.GetInt32(3),
                 row.GetNullable<string>(4),
@@ -145,10 +142,10 @@ public sealed class LifecycleTransaction(
     /// <summary>Schedules object cleanup soon, and again after 10 minutes, when no former lease holder can still be writing.</summary>
     public Task SweepAsync(Guid videoId, CancellationToken ct) =>
         connection.ExecuteAsync(
-            """
-            insert into all_sweeps (video_id, due) select id, now() + after
-            from videos,
-                unnest($2 || case when state = 'DELETED' or visibility = 'private' then $3 else '{}'::interval[] end) as sweep (after)
+            $$"""
+            insert into sweeps (video_id, due) select id, now() + after
+            from videos v,
+                unnest($2 || case when state = 'DELETED' or not {{AccessSql.IsOpen}} then $3 else '{}'::interval[] end) as sweep (after)
             where id = $1 on conflict do nothing
             """,
             [videoId, _sweepsAfter, (TimeSpan[])[_purgedAgain]],

@@ -1,12 +1,12 @@
 -- What each service's role may do. Applied after the migrations, every time: a service that needs more gets it here.
 -- Of its own accord none may change the schema. A row lock (for update, for share ...) needs the right to update some column.
 revoke all on all tables in schema public from upload_api, live_api, processing_worker, streaming_api;
-grant select on schema_migrations to upload_api, live_api, processing_worker, streaming_api;
+grant select on applied_migrations, schema_migrations to upload_api, live_api, processing_worker, streaming_api;
 grant usage on sequence lease_tokens to upload_api, live_api, processing_worker;
 
 -- Accounts, uploads, jobs, webhooks, monitoring: everything.
 grant select, insert, update, delete on all tables in schema public to upload_api;
-revoke insert, update, delete on schema_migrations from upload_api;
+revoke insert, update, delete on applied_migrations, schema_migrations from upload_api;
 revoke update on audit_log from upload_api;
 
 -- Live streams: knows who calls, not their passwords, and changes no account.
@@ -37,7 +37,7 @@ grant select, insert, update, delete on captions, caption_jobs, spoken_words, sp
 grant select, insert on restorable_videos to processing_worker;
 grant select, delete on missing_copies to processing_worker;
 grant select, insert, update on optimizations to processing_worker;
-grant select, insert, update, delete on all_sweeps, video_sources, poster_uploads to processing_worker;
+grant select, insert, update, delete on video_sources, poster_uploads to processing_worker;
 
 -- What a change of a video, job or stream tells the owner's webhooks; their addresses' secrets stay unread.
 grant select (id, owner_id, events, is_active), update (id) on webhooks to live_api, processing_worker;
@@ -55,6 +55,7 @@ grant select (id, owner_id, public_key) on signing_keys to streaming_api;
 
 -- The triggers that keep totals run with the owner's rights. No service may call their functions, or attach them to a table of its own.
 revoke execute on all functions in schema public from public;
+grant execute on function refuse_older_release to public;
 grant execute on function hold_playlists, want_segment to streaming_api;
 
 grant select, insert, delete on live_parts to processing_worker;

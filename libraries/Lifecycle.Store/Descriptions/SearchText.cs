@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 namespace Lifecycle.Store.Descriptions;
 
 /// <param name="Text">The word in the form in which it is stored and searched.</param>
-/// <param name="Written">The word in lower case, with its accents, as release 09ba5978 stores and searches it.</param>
+/// <param name="Written">The word in lower case, with its accents, as the index of format 2 has it.</param>
 public readonly record struct Word(int Start, int Length, string Text, string Written)
 {
     public int End => Start + Length;

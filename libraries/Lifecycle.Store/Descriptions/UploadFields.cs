@@ -5,7 +5,7 @@ public sealed record UploadFields(
     string? Title = null,
     string? Description = null,
     IReadOnlyList<string>? Tags = null,
-    string? Visibility = null
+    Visibility? Visibility = null
 )
 {
     public static UploadFields None { get; } = new();
@@ -15,12 +15,12 @@ public sealed record UploadFields(
         this == None
             ? Task.CompletedTask
             : connection.ExecuteAsync(
-                $"""
+                """
                 update videos v set title = coalesce($2, title), description = coalesce($3, description), tags = coalesce($4, tags),
-                    visibility = coalesce($5, {OwnerFields.VisibilitySql})
+                    privacy = coalesce($5, privacy)
                 where id = $1
                 """,
-                [videoId, Title, Description, Tags?.ToArray(), Visibility],
+                [videoId, Title, Description, Tags?.ToArray(), Visibility?.Name()],
                 ct
             );
 }

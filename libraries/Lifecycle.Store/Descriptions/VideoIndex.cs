@@ -33,19 +33,15 @@ public sealed class VideoIndex(LifecycleDatabase database)
             ct
         );
         string[] titles = [.. videos.Select(video => video.Fields.TitleOr(video.FileName))];
-        // Only the previous version, which can run beside this one, searches by the owner's mark and for words with accents.
-        // A trigger takes rows without the mark =2 for that version's, and adds their videos to outdated_videos.
         await connection.ExecuteAsync(
-            $"""
+            """
             with kept as materialized (
                 select v.id, v.owner_id, v.updated_at, t.title,
                     setweight(to_tsvector('simple', t.title_words), 'A') || setweight(to_tsvector('simple', t.tag_words), 'B')
-                        || to_tsvector('simple', t.description_words) || ts_delete(to_tsvector('simple', t.accented_words), 'x')
-                        || t.file_words::tsvector
-                        || array_to_tsvector(array['=2', '@' || coalesce(v.owner_id::text, ''), '+' || {OwnerFields.VisibilitySql}]
-                            || array(select '#' || tag from unnest(v.tags) tag)) as words
-                from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[])
-                    t (id, title, title_words, tag_words, description_words, accented_words, file_words)
+                        || to_tsvector('simple', t.description_words) || t.file_words::tsvector
+                        || array_to_tsvector(('+' || v.privacy) || array(select '#' || tag from unnest(v.tags) tag)) as words
+                from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[])
+                    t (id, title, title_words, tag_words, description_words, file_words)
                 join videos v on v.id = t.id),
             ordered as (
                 insert into video_order (video_id, owner_id, title, updated_at) select id, owner_id, title, updated_at from kept
@@ -59,7 +55,6 @@ public sealed class VideoIndex(LifecycleDatabase database)
                 titles.Select(SearchText.Normalize).ToArray(),
                 videos.Select(video => SearchText.Normalize(string.Join(' ', video.Fields.Tags))).ToArray(),
                 videos.Select(video => SearchText.Normalize(video.Fields.Description)).ToArray(),
-                videos.Zip(titles, (video, title) => AccentedWords([title, video.Fields.Description, .. video.Fields.Tags])).ToArray(),
                 videos.Select(video => SearchText.FileVector(video.FileName)).ToArray(),
             ],
             ct
@@ -69,40 +64,8 @@ public sealed class VideoIndex(LifecycleDatabase database)
     /// <summary>Indexes videos that an older version has written. Can be stopped at any time; one replica at a time does it.</summary>
     public async Task FillAsync(CancellationToken ct)
     {
-        const string HasWork = "select exists (select from unindexed_videos) or exists (select from outdated_videos)";
-        while (await database.Source.ScalarAsync<bool>(HasWork, [], ct) && (await FillBatchAsync(ct) || await RenewBatchAsync(ct))) { }
-    }
-
-    /// <summary>Each follows an x, which the index drops. Without that gap, words from different places would match as a phrase.</summary>
-    private static string AccentedWords(string[] texts) =>
-        string.Join(
-            ' ',
-            texts.SelectMany(SearchText.WordsOf).Where(word => word.Written != word.Text).Select(word => $"x {word.Written}").Distinct()
-        );
-
-    private async Task<bool> RenewBatchAsync(CancellationToken ct)
-    {
-        await using var transaction = await database.BeginAsync(ct);
-        var videos = await transaction.Connection.ListAsync(
-            $"""
-            with locked as materialized (
-                select id, state from videos where id = any(array(select video_id from outdated_videos limit {Batch}))
-                for no key update skip locked),
-            taken as (delete from outdated_videos where video_id = any(array(select id from locked)))
-            select id, state = any($1) from locked
-            """,
-            [VideoLifecycle.VisibleNames],
-            row => (Id: row.GetGuid(0), IsVisible: row.GetBoolean(1)),
-            ct
-        );
-        if (videos.Count == 0)
-        {
-            return false;
-        }
-
-        await KeepAsync(transaction.Connection, [.. videos.Where(video => video.IsVisible).Select(video => video.Id)], ct);
-        await transaction.CommitAsync(ct);
-        return true;
+        while (await database.Source.ScalarAsync<bool>("select exists (select from unindexed_videos)", [], ct) && await FillBatchAsync(ct))
+        { }
     }
 
     private async Task<bool> FillBatchAsync(CancellationToken ct)

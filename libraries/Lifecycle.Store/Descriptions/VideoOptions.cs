@@ -14,10 +14,10 @@ public sealed class VideoOptions
         "private",
         ErrorMessage = "Videos:DefaultVisibility must be public, unlisted, internal or private."
     )]
-    public string DefaultVisibility { get; set; } = OwnerFields.Unlisted;
+    public string DefaultVisibility { get; set; } = "unlisted";
 
     /// <summary>The same for videos without an account, of which none can be private: no one could create a token for it.</summary>
-    internal string OwnerlessVisibility => OwnerFields.NeedsToken(DefaultVisibility) ? OwnerFields.Unlisted : DefaultVisibility;
+    internal string OwnerlessVisibility => VisibilityNames.Of(DefaultVisibility).NeedsToken() ? "unlisted" : DefaultVisibility;
 
     /// <summary>How long a deleted video can be restored. Its files stay until then. 0: they are deleted immediately.</summary>
     [Range(0, 24 * 365, ErrorMessage = "Videos:UndoHours must be between 0 and 8760 (a year); 0 deletes immediately.")]

@@ -22,8 +22,8 @@ public sealed class EdgeCopies(LifecycleDatabase database)
     /// <summary>
     /// SQL: the state of the edge copy of video <c>v</c>, as a name of <see cref="Lifecycle.Contracts.Chunks.EdgeState"/>.
     /// </summary>
-    internal const string StateSql = """
-        (case when v.state <> 'READY' or v.visibility = 'private' then 'None' else coalesce(
+    internal const string StateSql = $"""
+        (case when v.state <> 'READY' or not {AccessSql.IsOpen} then 'None' else coalesce(
             (select case j.state when 'completed' then 'Ready' when 'failed' then 'Failed' when 'cancelled' then 'Failed' else 'Placing' end
              from edge_copies e join jobs j on j.id = e.id where e.video_id = v.id and e.is_wanted and j.version = v.version),
             case when v.edge then 'Placing' else 'None' end) end)
@@ -170,14 +170,14 @@ public sealed class EdgeCopies(LifecycleDatabase database)
 
     private Task<List<Guid>> DueAsync(long? popularViews, int most, CancellationToken ct) =>
         database.Source.ListAsync(
-            """
+            $"""
             select e.video_id from edge_copies e join videos v on v.id = e.video_id join jobs j on j.id = e.id
-            where e.is_suspect and e.is_wanted and (v.state <> 'READY' or v.version <> j.version or v.visibility = 'private')
+            where e.is_suspect and e.is_wanted and (v.state <> 'READY' or v.version <> j.version or not {AccessSql.IsOpen})
             union
             select video_id from missing_copies
             union
             select v.id from video_views w join videos v on v.id = w.video_id
-            where w.count >= $1 and v.edge is null and v.state = 'READY' and v.visibility <> 'private'
+            where w.count >= $1 and v.edge is null and v.state = 'READY' and {AccessSql.IsOpen}
                 and not exists (select from edge_copies e where e.video_id = v.id and e.is_wanted)
             limit $2
             """,
@@ -188,7 +188,7 @@ public sealed class EdgeCopies(LifecycleDatabase database)
 
     private static async Task<bool> IsCopyableAsync(LifecycleTransaction transaction, LockedVideo video, CancellationToken ct) =>
         video.State == VideoState.Ready
-        && await transaction.Connection.ScalarAsync<bool>("select visibility <> 'private' from videos where id = $1", [video.Id], ct);
+        && await transaction.Connection.ScalarAsync<bool>($"select {AccessSql.IsOpen} from videos v where id = $1", [video.Id], ct);
 
     /// <summary>Whether a copy of the served version exists with its job in none of the excepted states.</summary>
     private static Task<bool> HasCopyAsync(LifecycleTransaction transaction, LockedVideo video, string[] except, CancellationToken ct) =>

@@ -18,32 +18,25 @@ internal static class FairQueueing
     public static string OwnerOf(string row) => $"coalesce({row}.owner_id::text, {row}.client, '')";
 
     /// <summary>
-    /// The slot seconds that running tasks of the owner <c>o.owner</c> have used so far. Those of ended runs are in <c>served</c>.
-    /// </summary>
-    public const string RunningSql = """
-        coalesce((
-            select sum(extract(epoch from clock_timestamp() - l.started_at) * l.slots) from tasks l
-            where l.state = 'leased' and l.owner = o.owner), 0)
-        """;
-
-    /// <summary>
     /// Whether the run of task $1 must yield to an owner who has credit left and waiting work, but no running task. $2 is
     /// <see cref="Seconds"/>. The newest run of the most served owner yields, if that owner is at least one turn ahead and has no credit
     /// left. So new owners do not stop each other. Each task yields at most once, so it always finishes. Work that the run's
-    /// worker could not claim with its encoders, $3, does not count.
+    /// worker could not claim with its capabilities, $3, does not count.
     /// </summary>
-    public const string YieldsSql = $"""
+    public const string YieldsSql = """
         select coalesce((
-            select r.id = $1 from turns o join tasks r on r.owner = o.owner and r.state = 'leased'
-            cross join lateral (select o.served + {RunningSql} as seconds) total
+            select r.id = $1 from turns o join tasks r on r.owner = o.owner and r.state = 'leased' and not r.is_idle
+            cross join lateral (
+                select o.served + sum(extract(epoch from clock_timestamp() - l.started_at) * l.slots) as seconds from tasks l
+                where l.state = 'leased' and l.owner = o.owner and not l.is_idle) total
             where not exists (select from task_runs before where before.task_id = r.id and before.outcome = 'Preempted')
             and exists (
                 select from turns n join turns clock on clock.owner = '*' and n.served < clock.served
                 where total.seconds >= clock.served and total.seconds - n.served >= $2
-                    and not exists (select from tasks l where l.owner = n.owner and l.state = 'leased')
+                    and not exists (select from tasks l where l.owner = n.owner and l.state = 'leased' and not l.is_idle)
                 and exists (select from tasks w join jobs j on j.id = w.job_id
-                    where w.owner = n.owner and w.state = 'runnable' and coalesce(w.later_run_after, w.run_after) < now() - interval '1 s'
-                        and w.encoders <@ $3 and j.state in ('queued', 'processing')))
+                    where w.owner = n.owner and w.state = 'runnable' and not w.is_idle and w.run_after < now() - interval '1 s'
+                        and w.needs <@ $3 and j.state in ('queued', 'processing')))
             order by total.seconds desc, r.started_at desc, r.id limit 1), false)
         """;
 
@@ -53,7 +46,7 @@ internal static class FairQueueing
     /// </summary>
     public const string ChargeSql = """
         spent as (select t.owner, extract(epoch from clock_timestamp() - coalesce(t.started_at, clock_timestamp())) * t.slots as seconds
-            from tasks t where t.id = $1),
+            from tasks t where t.id = $1 and not t.is_idle),
         charged as (update turns o set served = o.served + spent.seconds from spent where o.owner = spent.owner
             returning o.served - spent.seconds as before),
         clocked as (update turns o set served = charged.before from charged where o.owner = '*' and o.served < charged.before)
@@ -82,7 +75,7 @@ internal static class FairQueueing
             delete from turns o where o.served < (select served - $1 from turns where owner = '*')
             -- Each of these states has its own index. Only finalize tasks wait.
             and not exists (select from tasks t where t.owner = o.owner and t.state = 'waiting' and t.kind = 'finalize')
-            and not exists (select from tasks t where t.owner = o.owner and t.state = 'runnable')
+            and not exists (select from tasks t where t.owner = o.owner and t.state = 'runnable' and not t.is_idle)
             and not exists (select from tasks t where t.owner = o.owner and t.state = 'leased')
             """,
             [Credit],

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Transitions;
 
@@ -20,8 +21,8 @@ public sealed record NewJob(
 {
     public const int DefaultPriority = 5;
 
-    /// <summary>Hides the job's tasks from workers of release 09ba5978, which can run beside this one.</summary>
-    public bool NeedsLaterWorker { get; init; } = Kind > JobKind.Edge;
+    /// <summary>Why it makes a later version of a READY video, and of what. Other jobs read what the video serves.</summary>
+    internal (EditKind Kind, string? SourceKey, SourceRange Range)? Edit { get; init; }
 }
 
 /// <summary>A job, as shown to its owner.</summary>
@@ -45,8 +46,7 @@ public sealed record JobDetails(
     DateTimeOffset CreatedAt,
     DateTimeOffset? StartedAt,
     DateTimeOffset? FinishedAt,
-    IReadOnlyList<Guid> DependsOn,
-    bool Optimizes = false
+    IReadOnlyList<Guid> DependsOn
 );
 
 /// <summary>A task of a job, as shown to its owner.</summary>
@@ -92,11 +92,11 @@ public sealed class JobStore(LifecycleDatabase database)
     public const int MaxOpenPerVideo = 500;
 
     private const string Select = $"""
-        select j.id, j.video_id, v.owner_id, coalesce(j.later_kind, j.kind), j.state, j.priority, {JobProgress.Sql},
+        select j.id, j.video_id, v.owner_id, j.kind, j.state, j.priority, {JobProgress.Sql},
             (select t.worker_id from tasks t where t.job_id = j.id and t.state = 'leased' order by t.started_at desc limit 1),
             coalesce((select max(t.attempt) from tasks t where t.job_id = j.id), 0),
             j.config::text, j.output::text, j.failure_category, j.failure_reason, j.created_at, j.started_at, j.finished_at,
-            array(select d.depends_on from job_dependencies d where d.job_id = j.id), not ({IdleWork.IsOtherJob})
+            array(select d.depends_on from job_dependencies d where d.job_id = j.id)
         from jobs j join videos v on v.id = j.video_id
         """;
 
@@ -289,7 +289,8 @@ public sealed class JobStore(LifecycleDatabase database)
         database.Source.ScalarAsync<string>("select config::text from jobs where id = $1", [jobId], ct);
 
     /// <summary>
-    /// Inserts the job with its first task, which is a plan unless the job has only one task, and a permit unless it waits for other jobs.
+    /// Inserts the job with its first task, and a permit unless it waits for other jobs. The rows repeat what the kind defines, so that
+    /// services which do not know the kind treat it correctly.
     /// </summary>
     internal static async Task<Guid> InsertAsync(
         LifecycleTransaction transaction,
@@ -302,20 +303,23 @@ public sealed class JobStore(LifecycleDatabase database)
         var jobId = Guid.CreateVersion7();
         var trace = Activity.Current?.Id ?? video.TraceParent;
         var state = JobLifecycle.Table.Initial(trigger);
-        var storedKind = job.Kind > JobKind.Edge ? JobKind.Edge : job.Kind; // release 09ba5978 fails on a kind that it does not know
-        var owner = FairQueueing.OwnerOf("v");
         await transaction.Connection.ExecuteAsync(
             $"""
             with made as (
-                insert into jobs (id, video_id, kind, state, priority, version, config, request_key, trace_parent, later_kind)
-                values ($1, $2, $3, $4, $5, $6, $7::jsonb, $8, $9, $13) returning *)
-            insert into tasks (id, job_id, video_id, kind, ordinal, state, priority, job_sequence, owner)
-            select $10, made.id, video_id, $11, 0, $12, priority, made.sequence, {owner} from made join videos v on v.id = made.video_id
+                insert into jobs (id, video_id, kind, state, priority, version, config, request_key, trace_parent, is_idle, sends_webhooks,
+                    edit, source_key, range_start, range_end)
+                select $1, $2, $3, $4, $5, $6, $7::jsonb, $8, $9, $13, $14,
+                    lower($16), coalesce($17, p.source_key), coalesce($18, p.range_start, 0), coalesce($19, p.range_end)
+                from videos v left join video_versions p on p.video_id = v.id and p.version = v.version and $16::text is null
+                where v.id = $2 returning *)
+            insert into tasks (id, job_id, video_id, kind, ordinal, state, priority, job_sequence, owner, is_idle, needs)
+            select $10, made.id, video_id, $11, 0, $12, priority, made.sequence, {FairQueueing.OwnerOf("v")}, is_idle, array[$15]
+            from made join videos v on v.id = made.video_id
             """,
             [
                 jobId,
                 video.Id,
-                JobLifecycle.NameOf(storedKind),
+                job.Kind.Name,
                 JobLifecycle.Table.NameOf(state),
                 job.Priority,
                 job.Version,
@@ -323,9 +327,15 @@ public sealed class JobStore(LifecycleDatabase database)
                 job.RequestKey,
                 trace,
                 Guid.CreateVersion7(),
-                TaskLifecycle.NameOf(storedKind == JobKind.Edge ? TaskKind.Finalize : TaskKind.Plan),
+                TaskLifecycle.NameOf(job.Kind.Tasks[0].Kind),
                 TaskLifecycle.Table.InitialName(TaskTrigger.Created),
-                job.NeedsLaterWorker ? JobLifecycle.NameOf(job.Kind) : null,
+                job.Kind.IsIdle,
+                job.Kind.SendsWebhooks,
+                job.Kind.Capability,
+                job.Edit?.Kind.ToString(),
+                job.Edit?.SourceKey,
+                job.Edit?.Range.Start,
+                job.Edit?.Range.End,
             ],
             ct
         );
@@ -344,7 +354,7 @@ public sealed class JobStore(LifecycleDatabase database)
             row.GetGuid(0),
             row.GetGuid(1),
             row.GetNullable<Guid?>(2),
-            JobLifecycle.ParseKind(row.GetString(3)),
+            JobKind.Of(row.GetString(3)),
             JobLifecycle.Table.Parse(row.GetString(4)),
             row.GetInt32(5),
             row.GetDouble(6),
@@ -357,7 +367,6 @@ public sealed class JobStore(LifecycleDatabase database)
             row.GetFieldValue<DateTimeOffset>(13),
             row.GetNullable<DateTimeOffset?>(14),
             row.GetNullable<DateTimeOffset?>(15),
-            row.GetFieldValue<Guid[]>(16),
-            row.GetBoolean(17)
+            row.GetFieldValue<Guid[]>(16)
         );
 }

@@ -85,7 +85,7 @@ public sealed class ChannelBroadcasts(
         Dictionary<string, string> metadata = new()
         {
             ["channel"] = channel.Id,
-            ["visibility"] = settings.Rehearsal ? "private" : settings.Visibility,
+            ["visibility"] = (settings.Rehearsal ? Visibility.Private : settings.Visibility).Name(),
             ["latency"] = settings.Latency,
             ["slots"] = $"{settings.Slots}",
             ["passthrough"] = settings.Passthrough ? "true" : "false",

@@ -2,7 +2,7 @@ namespace Lifecycle.Store.Live;
 
 public sealed record ChannelSettings(
     string Title,
-    string Visibility = "unlisted",
+    Visibility Visibility = Visibility.Unlisted,
     string Latency = "normal",
     int ReconnectSeconds = 60,
     int Slots = 1,
@@ -70,7 +70,7 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
             where channel_id = $1 and not is_rehearsal and metadata ->> 'visibility' <> $2
                 and not exists (select from videos where id = s.video_id)
             """,
-            [id, settings.Visibility],
+            [id, settings.Visibility.Name()],
             ct
         );
         const string Update = $"update channels set ({Settings}) = ({Values}) where id = $1";
@@ -124,7 +124,7 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
             id,
             ownerId,
             s.Title,
-            s.Visibility,
+            s.Visibility.Name(),
             s.Latency,
             s.ReconnectSeconds,
             s.Slots,
@@ -143,7 +143,7 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
             row.GetDateTime(4),
             new(
                 row.GetString(5),
-                row.GetString(6),
+                VisibilityNames.Of(row.GetString(6)),
                 row.GetString(7),
                 row.GetInt32(8),
                 row.GetInt32(9),

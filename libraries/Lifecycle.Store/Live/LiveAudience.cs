@@ -1,5 +1,3 @@
-using Lifecycle.Store.Playback;
-
 namespace Lifecycle.Store.Live;
 
 /// <summary>A stream as its viewers may know it.</summary>
@@ -13,11 +11,10 @@ public sealed record ShownStream(
     bool IsPlayable,
     Guid VideoId,
     int Viewers,
-    string? Entitlement,
-    PrivateMedia? Private
+    AccessResource Resource
 );
 
-public sealed record ShownChannel(string Title, DateTime? NextStartAt, PrivateMedia? Private);
+public sealed record ShownChannel(string Title, DateTime? NextStartAt, AccessResource Resource);
 
 /// <summary>A public broadcast that is live.</summary>
 /// <param name="Id">Its channel's, or else its stream's: the page is <c>/live/ID</c>.</param>
@@ -39,8 +36,7 @@ public sealed class LiveAudience(LifecycleDatabase database)
                 when l.input_at < now() - interval '10 s' then 'interrupted' else 'live' end,
             (v.state = 'READY' or s.playback_at is not null and exists (select from live_segments where stream_id = s.id)) is true,
             s.video_id, {Viewers},
-            coalesce(s.entitlement, s.metadata ->> 'entitlement'), ('private' in (s.metadata ->> 'visibility', v.visibility)) is true,
-            s.owner_id, {PrivateMedia.ChannelSql}
+            coalesce(s.entitlement, s.metadata ->> 'entitlement'), {AccessSql.Stream}
         from streams s left join live_sessions l on l.stream_id = s.id left join videos v on v.id = s.video_id
         where s.taken_down_at is null and coalesce(s.persisted_at, s.playback_at) is not null and v.state is distinct from 'DELETED'
         """;
@@ -48,7 +44,7 @@ public sealed class LiveAudience(LifecycleDatabase database)
     /// <summary>Anyone can find a public channel, so it does not lead to an unlisted recording.</summary>
     private const string LatestOfChannelSql = $"""
         {StreamSql} and s.channel_id = $1 and not s.is_rehearsal and (l.generation > 0 or v.id is not null)
-            and (v.visibility = 'unlisted' and (select visibility from channels where id = $1) = 'public') is not true
+            and (v.privacy = 'unlisted' and (select visibility from channels where id = $1) = 'public') is not true
         order by s.accepted_at desc limit 1
         """;
 
@@ -65,8 +61,10 @@ public sealed class LiveAudience(LifecycleDatabase database)
                 row.GetBoolean(4),
                 row.GetGuid(5),
                 row.GetInt32(6),
-                row.GetNullable<string>(7),
-                row.GetBoolean(8) ? new(row.GetNullable<Guid?>(9), row.GetString(0)) { ChannelId = row.GetNullable<string>(10) } : null
+                AccessSql.Read(row.GetString(0), row, 8) with
+                {
+                    Entitlement = row.GetNullable<string>(7),
+                }
             ),
             ct
         );
@@ -75,11 +73,15 @@ public sealed class LiveAudience(LifecycleDatabase database)
     public Task<ShownChannel?> FindChannelAsync(string id, CancellationToken ct) =>
         database.Source.FirstAsync(
             """
-            select title, case when next_start_at > now() - interval '1 hour' then next_start_at end, visibility = 'private', owner_id
+            select title, case when next_start_at > now() - interval '1 hour' then next_start_at end, visibility, owner_id
             from channels where id = $1
             """,
             [id],
-            row => new ShownChannel(row.GetString(0), row.GetNullable<DateTime?>(1), row.GetBoolean(2) ? new(row.GetGuid(3), id) : null),
+            row => new ShownChannel(
+                row.GetString(0),
+                row.GetNullable<DateTime?>(1),
+                new(row.GetGuid(3), VisibilityNames.Of(row.GetString(2)), id)
+            ),
             ct
         );
 
@@ -95,11 +97,11 @@ public sealed class LiveAudience(LifecycleDatabase database)
             $"""
             select coalesce(c.id, s.id), coalesce(c.title, s.title), s.live_at, {Viewers}
             from streams s join live_sessions l on l.stream_id = s.id left join channels c on c.id = s.channel_id
-            where s.status = 'LIVE' and s.metadata ->> 'visibility' = 'public' and s.playback_at is not null and s.entitlement is null
+            where s.status = 'LIVE' and s.metadata ->> 'visibility' = any($1) and s.playback_at is not null and s.entitlement is null
                 and l.generation > 0 and l.input_at > {Recently}
             order by s.live_at desc limit 24
             """,
-            [],
+            [Array.ConvertAll(Principal.Anonymous.Findable(), VisibilityNames.Name)],
             row => new PublicBroadcast(row.GetString(0), row.GetString(1), row.GetFieldValue<DateTimeOffset>(2), row.GetInt32(3)),
             ct
         );

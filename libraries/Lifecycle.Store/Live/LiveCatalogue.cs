@@ -11,8 +11,7 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
     private const string StreamSql = $"""
         select s.status, s.playback_at is not null, s.entitlement, s.video_id, l.state,
             l.swept_at is not null or coalesce(v.state = 'DELETED', false), v.state,
-            'private' in (coalesce(s.metadata ->> 'visibility', ''), coalesce(v.visibility, '')), s.owner_id,
-            case when l.held_until > now() then l.held_until end, {Playback.PrivateMedia.ChannelSql}
+            case when l.held_until > now() then l.held_until end, {AccessSql.Stream}
         from streams s left join live_sessions l on l.stream_id = s.id left join videos v on v.id = s.video_id where s.id = $1
             and s.taken_down_at is null
         """;
@@ -130,18 +129,20 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
     {
         var status = StreamLifecycle.Table.Parse(row.GetString(0));
         var session = row.GetNullable<string>(4);
-        var heldUntil = row.GetNullable<DateTimeOffset?>(9);
+        var heldUntil = row.GetNullable<DateTimeOffset?>(7);
         return new(
             status,
             row.GetBoolean(1),
-            row.GetNullable<string>(2),
             row.GetGuid(3),
             HasEnded: session is null
                 ? StreamLifecycle.IsOver(status)
                 : heldUntil is null && !LiveSessionLifecycle.HoldsSlots(LiveSessionLifecycle.Table.Parse(session)),
             IsSwept: row.GetBoolean(5),
             IsRecorded: row.GetNullable<string>(6) is { } video && VideoLifecycle.Table.Parse(video) == VideoState.Ready,
-            Private: row.GetBoolean(7) ? new(row.GetNullable<Guid?>(8), streamId) { ChannelId = row.GetNullable<string>(10) } : null,
+            AccessSql.Read(streamId, row, 8) with
+            {
+                Entitlement = row.GetNullable<string>(2),
+            },
             heldUntil
         );
     }

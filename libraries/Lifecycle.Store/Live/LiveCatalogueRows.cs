@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Media;
-using Lifecycle.Store.Playback;
 
 namespace Lifecycle.Store.Live;
 
@@ -22,21 +21,18 @@ public sealed record LiveStart(LivePosition After, int EarlierGenerations)
 
 /// <summary>The state of a stream, as its viewers need it.</summary>
 /// <param name="IsOpen">Whether the workflow has decided who can watch.</param>
-/// <param name="Entitlement">The entitlement that a viewer must present, or <see langword="null"/> if none is needed.</param>
 /// <param name="HasEnded">Whether no segment can follow: no worker holds the lease, and none can claim it.</param>
 /// <param name="IsSwept">Whether its segments were removed, or will be because the recording was deleted.</param>
 /// <param name="IsRecorded">Whether the recording is a READY video.</param>
-/// <param name="Private">Set if viewers need a playback token instead of an entitlement.</param>
 /// <param name="HeldUntil">If set, no reader sees a later segment, or the end, before this time.</param>
 public sealed record LiveStreamRow(
     StreamStatus Status,
     bool IsOpen,
-    string? Entitlement,
     Guid VideoId,
     bool HasEnded,
     bool IsSwept,
     bool IsRecorded,
-    PrivateMedia? Private,
+    AccessResource Resource,
     DateTimeOffset? HeldUntil
 );
 

@@ -54,7 +54,7 @@ public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOpt
         await connection.ExecuteAsync(
             """
             with begun as (
-                insert into videos (id, state, file_name, title, source_bytes, trace_parent, owner_id, client, visibility)
+                insert into videos (id, state, file_name, title, source_bytes, trace_parent, owner_id, client, privacy)
                 select video_id, $2, left(title, $3), title, $4, trace_parent, owner_id, client,
                     case when metadata ->> 'visibility' in ('private', 'unlisted', 'public') then metadata ->> 'visibility'
                         when owner_id is null then $7 else $6 end

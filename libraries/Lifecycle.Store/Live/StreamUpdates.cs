@@ -76,7 +76,6 @@ public sealed class StreamUpdates(LifecycleDatabase database, StreamTransitions 
             await StreamTransitions.WakeAsync(transaction, stream, ct);
         }
 
-        // Without playback_at, replicas of the previous release serve nothing either.
         await transaction.Connection.ExecuteAsync(
             "update streams set takedown_reason = $2, taken_down_at = coalesce(taken_down_at, now()), playback_at = null where id = $1",
             [streamId, reason],

@@ -14,11 +14,11 @@ public sealed class BacklogReader(LifecycleDatabase database)
 
     public Task<PlatformBacklog?> ReadAsync(CancellationToken ct) =>
         database.Source.FirstAsync(
-            $"""
+            """
             select
                 now() - least(now(), (
-                    select min(coalesce(t.later_run_after, t.run_after)) from tasks t join jobs j on j.id = t.job_id
-                    where t.state = 'runnable' and j.state in ('queued', 'processing') and {IdleWork.IsOtherJob})),
+                    select min(t.run_after) from tasks t join jobs j on j.id = t.job_id
+                    where t.state = 'runnable' and j.state in ('queued', 'processing') and not t.is_idle)),
                 (select count(*) from videos v
                     where v.state in ('COMPLETING', 'UPLOADED', 'PROCESSING') and v.updated_at < now() - $1
                     and not exists (select from jobs j where j.video_id = v.id and j.kind = 'ingest' and j.state = 'paused')

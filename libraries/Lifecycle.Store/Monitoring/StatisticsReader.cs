@@ -45,11 +45,11 @@ public sealed class StatisticsReader(LifecycleDatabase database)
     public async Task<PlatformStatistics> ReadAsync(CancellationToken ct)
     {
         var jobs = await database.Source.ListAsync(
-            $"""
+            """
             select name, sum(amount)::bigint from (
                 select name, amount from totals where kind = 'jobs'
                 union all select 'queued', -count(distinct j.id) from tasks t join jobs j on j.id = t.job_id
-                    where t.owner = {IdleWork.Owner} and t.state = 'runnable' and j.state = 'queued') counted
+                    where t.is_idle and t.state = 'runnable' and j.state = 'queued') counted
             group by name having sum(amount) <> 0
             """,
             [],
@@ -58,18 +58,18 @@ public sealed class StatisticsReader(LifecycleDatabase database)
         );
         return (
             await database.Source.FirstAsync(
-                $"""
+                """
                 select (select count(*) from dead_letters d where not exists (
                     select from restorable_videos r where r.video_id = d.video_id)),
                     (select coalesce(avg(extract(epoch from started_at - created_at)), 0)::float8
-                        from jobs j where started_at > now() - $1 and {IdleWork.IsOtherJob}),
+                        from jobs j where started_at > now() - $1 and not is_idle),
                     ended.seconds, ended.completed, ended.failed, pool.known, pool.healthy,
                     (select count(*) from streams where status = 'FAILED' and ended_at > now() - interval '1 hour'), now()
                 from (
                     select coalesce(avg(extract(epoch from finished_at - started_at)) filter (where state = 'completed'),
                         0)::float8 as seconds,
                         count(*) filter (where state = 'completed') as completed, count(*) filter (where state = 'failed') as failed
-                    from jobs j where finished_at > now() - $1 and {IdleWork.IsOtherJob}) ended, (
+                    from jobs j where finished_at > now() - $1 and not is_idle) ended, (
                     select count(*) as known, count(*) filter (where last_seen >= now() - $3) as healthy
                     from workers where last_seen > now() - $2) pool
                 """,

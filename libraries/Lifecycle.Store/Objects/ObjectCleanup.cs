@@ -16,7 +16,7 @@ public sealed partial class ObjectCleanup(LifecycleDatabase database, ObjectStor
     public async Task PassAsync(CancellationToken ct)
     {
         // Usually nothing is due, and this saves the transaction.
-        if (await database.Source.ScalarAsync<bool>("select coalesce(min(due) < now(), false) from all_sweeps", [], ct))
+        if (await database.Source.ScalarAsync<bool>("select coalesce(min(due) < now(), false) from sweeps", [], ct))
         {
             for (var i = 0; i < Batch && await SweepNextAsync(ct); i++) { }
         }
@@ -44,11 +44,7 @@ public sealed partial class ObjectCleanup(LifecycleDatabase database, ObjectStor
     }
 
     private static Task PostponeAsync(NpgsqlConnection connection, Guid videoId, DateTimeOffset due, CancellationToken ct) =>
-        connection.ExecuteAsync(
-            "update all_sweeps set due = now() + $3 where video_id = $1 and due = $2",
-            [videoId, due, _failedAfter],
-            ct
-        );
+        connection.ExecuteAsync("update sweeps set due = now() + $3 where video_id = $1 and due = $2", [videoId, due, _failedAfter], ct);
 
     /// <returns>False if no sweep is due, or a backup is running.</returns>
     private async Task<bool> SweepFirstAsync(Action<(Guid VideoId, DateTimeOffset Due)> claimed, CancellationToken ct)
@@ -56,7 +52,7 @@ public sealed partial class ObjectCleanup(LifecycleDatabase database, ObjectStor
         await using var connection = await database.Source.OpenConnectionAsync(ct);
         await using var transaction = await connection.BeginTransactionAsync(ct);
         var due = await connection.FirstAsync(
-            "select video_id, due, purges from all_sweeps where due < now() order by due limit 1 for update skip locked",
+            "select video_id, due, purges from sweeps where due < now() order by due limit 1 for update skip locked",
             [],
             row => (VideoId: row.GetGuid(0), Due: row.GetFieldValue<DateTimeOffset>(1), Purges: row.GetBoolean(2)),
             ct
@@ -90,7 +86,7 @@ public sealed partial class ObjectCleanup(LifecycleDatabase database, ObjectStor
         }
 
         await EditedObjects.ForgetUnusedAsync(connection, due.VideoId, isDeleted: needed is null, ct);
-        await connection.ExecuteAsync("delete from all_sweeps where video_id = $1 and due = $2", [due.VideoId, due.Due], ct);
+        await connection.ExecuteAsync("delete from sweeps where video_id = $1 and due = $2", [due.VideoId, due.Due], ct);
         await transaction.CommitAsync(ct);
         Log.Swept(logger, due.VideoId, dead.Count, listed.Count - dead.Count);
         return true;
@@ -105,7 +101,7 @@ public sealed partial class ObjectCleanup(LifecycleDatabase database, ObjectStor
     }
 
     private static Task<bool> IsPrivateAsync(NpgsqlConnection connection, Guid videoId, CancellationToken ct) =>
-        connection.ScalarAsync<bool>("select visibility = 'private' from videos where id = $1", [videoId], ct);
+        connection.ScalarAsync<bool>($"select not {AccessSql.IsOpen} from videos v where id = $1", [videoId], ct);
 
     private static partial class Log
     {

@@ -1,5 +1,6 @@
 using Lifecycle.Store.Descriptions;
-using Lifecycle.Store.Objects;
+using Lifecycle.Store.Jobs;
+using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Versions;
 using Lifecycle.Store.Workers;
 
@@ -7,7 +8,7 @@ namespace Lifecycle.Store.Optimizing;
 
 /// <summary>Which videos are optimised without their owners' request.</summary>
 /// <param name="MinViews">0 for all videos, null for none.</param>
-/// <param name="Delay">The time since the version's publication, and since the upgrade that brought optimising.</param>
+/// <param name="Delay">The time since the version's publication.</param>
 public sealed record OptimizationPolicy(long? MinViews, TimeSpan Delay);
 
 /// <summary>Starts the jobs that make optimised versions (ADR 56).</summary>
@@ -16,13 +17,11 @@ public sealed class OptimizationJobs(LifecycleDatabase database)
     /// <summary>SQL: whether the content of video <c>v</c> was never tried, and no edit of its owner is unfinished or has failed.</summary>
     private const string IsUntried = $"""
         v.state = 'READY' and not exists (select from optimizations o where o.video_id = v.id and v.version in (o.version, o.first_version))
-        and not exists (select from jobs j where j.video_id = v.id and j.kind = 'ingest' and {ObjectReferences.KeepsResultsSql})
+        and not exists (select from jobs j where j.video_id = v.id and {VersionJobs.IsPendingSql})
         """;
 
-    private const string IsSettled = """
-        exists (select from video_versions p where p.video_id = v.id and p.version = v.version and p.created_at <= now() - $2)
-        and (select max(applied_at) from schema_migrations where name like '%optimizations%') <= now() - $2
-        """;
+    private const string IsSettled =
+        "exists (select from video_versions p where p.video_id = v.id and p.version = v.version and p.created_at <= now() - $2)";
 
     /// <param name="normalizes">Null keeps the owner's earlier choice, or else the operator's.</param>
     public async Task<EditOutcome> RequestAsync(Guid videoId, bool? normalizes, CancellationToken ct)
@@ -65,10 +64,10 @@ public sealed class OptimizationJobs(LifecycleDatabase database)
                     where w.count >= $1::bigint and {IsUntried} and {IsSettled} order by w.count desc limit 1)
                 union all (select v.id from videos v where $1 = 0 and {IsUntried} and {IsSettled} limit 1)) candidates
             where not exists (select from tasks t join jobs j on j.id = t.job_id
-                where t.state = 'runnable' and j.state in ('queued', 'processing') and t.encoders <@ $3)
+                where t.state = 'runnable' and j.state in ('queued', 'processing') and t.needs <@ $3)
             limit 1
             """,
-            [policy.MinViews, policy.Delay, encoders],
+            [policy.MinViews, policy.Delay, ClaimRoom.CapabilitiesOf(encoders)],
             ct
         );
         if (videoId == default)
@@ -104,22 +103,22 @@ public sealed class OptimizationJobs(LifecycleDatabase database)
             row => new VersionContent(row.GetNullable<string>(0), ServedRange.Read(row, 1)),
             ct
         );
-        var jobId = await VersionJobs.StartAsync(transaction, video, EditKind.Optimize, content!, ct);
+        NewJob job = new(JobKind.Optimize, 0, Priority: isRequested ? 1 : 0);
+        var jobId = await VersionJobs.StartAsync(transaction, video, EditKind.Optimize, content!, ct, job);
 
         // The plan task encodes samples, so it needs the slots of an AV1 chunk, and a worker with that encoder if the pool has one.
         await transaction.Connection.ExecuteAsync(
-            $"""
-            with job as (update jobs set priority = $3::int where id = $1 returning version),
-            task as (
-                update tasks set owner = {IdleWork.Owner}, priority = $3::int, slots = 2,
-                    encoders = array(select 'libsvtav1' from workers where 'libsvtav1' = any(encoders) and last_seen > now() - $5 limit 1)
+            """
+            with task as (
+                update tasks set slots = 2, needs = needs
+                    || array(select 'libsvtav1' from workers where 'libsvtav1' = any(encoders) and last_seen > now() - $5 limit 1)
                 where job_id = $1)
             insert into optimizations (job_id, video_id, version, first_version, first_bytes, is_requested, normalizes)
-            select $1, v.id, job.version, coalesce(f.first_version, v.version),
+            select $1, v.id, j.version, coalesce(f.first_version, v.version),
                 coalesce(f.first_bytes, (select sum(bytes::bigint) from jsonb_path_query(p.catalogue, 'strict $.**.bytes') bytes), 0), $3,
                 coalesce($4::boolean, (select normalizes from optimizations where video_id = v.id order by version desc limit 1))
-            from job, videos v join video_versions p on p.video_id = v.id and p.version = v.version
-            left join optimizations f on f.video_id = v.id and f.version = v.version where v.id = $2
+            from jobs j join videos v on v.id = j.video_id join video_versions p on p.video_id = v.id and p.version = v.version
+            left join optimizations f on f.video_id = v.id and f.version = v.version where j.id = $1 and v.id = $2
             """,
             [jobId, video.Id, isRequested, normalizes, WorkerRegistry.OfflineAfter],
             ct

@@ -18,6 +18,7 @@ public static class OutboxServices
             .AddBroker()
             .AddObjectStore()
             .AddSingleton<PollPace>()
+            .AddSchemaWait(typeof(LifecycleDatabase).Assembly)
             .AddHostedService<StoreInitializer>()
             .AddHostedService<OutboxRelay>()
             .AddHostedService<BrokerActivity>();

@@ -3,20 +3,11 @@ using Microsoft.Extensions.Hosting;
 
 namespace Lifecycle.Store.Outbox;
 
-/// <summary>Waits for the schema and creates the bucket before the service accepts work.</summary>
-internal sealed class StoreInitializer(
-    LifecycleDatabase database,
-    ObjectStore objects,
-    TimeProvider time,
-    ILoggerFactory logs,
-    ILogger<StoreInitializer> logger
-) : IHostedService
+/// <summary>Creates the bucket before the service accepts work.</summary>
+internal sealed class StoreInitializer(ObjectStore objects, TimeProvider time, ILogger<StoreInitializer> logger) : IHostedService
 {
-    public async Task StartAsync(CancellationToken cancellationToken)
-    {
-        SchemaMigrations migrations = new(database.Source, logs.CreateLogger<SchemaMigrations>(), typeof(LifecycleDatabase).Assembly);
-        await StoreWaits.UntilMigratedAsync(migrations, time, logger, cancellationToken);
-        await StoreWaits.UntilDoneAsync(
+    public Task StartAsync(CancellationToken cancellationToken) =>
+        StoreWaits.UntilDoneAsync(
             "bucket",
             async ct =>
             {
@@ -27,7 +18,6 @@ internal sealed class StoreInitializer(
             logger,
             cancellationToken
         );
-    }
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 }

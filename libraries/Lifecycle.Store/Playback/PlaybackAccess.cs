@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using System.Text;
 using Microsoft.AspNetCore.Http;
 
 namespace Lifecycle.Store.Playback;
 
 /// <summary>
-/// Decides whether a request may see private media. The owner's public keys are read at most every five seconds, so segments need no query
+/// Verifies what a request shows in its address. The owner's public keys are read at most every five seconds, so segments need no query
 /// and revoked keys are refused soon. A token with an unknown key waits for the next read, so that a new key works immediately. While the
 /// database is unavailable, the last keys count, because cached videos still play.
 /// </summary>
@@ -25,16 +27,37 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, TimeProvider t
     private readonly ConcurrentDictionary<Guid, OwnerKeys> _owners = new();
     private readonly ConcurrentDictionary<string, (Guid KeyId, PlaybackClaims Claims)> _verified = new();
 
-    /// <param name="token">From the request's query.</param>
-    /// <returns>Null if there is no token, or it is not valid for this media and request.</returns>
+    /// <summary>Decides whether a request may watch. A token counts only where one is needed, so open media stays cacheable.</summary>
+    /// <param name="caller">Default: no account.</param>
+    /// <returns>The viewer with its grant, or <see langword="null"/> if it may not.</returns>
+    public async ValueTask<Principal?> WatchAsync(AccessResource media, HttpRequest request, CancellationToken ct, Principal? caller = null)
+    {
+        caller ??= Principal.Anonymous;
+        var viewer =
+            media.Visibility.NeedsToken() ? await WithTokenAsync(caller, media, request, ct)
+            : media.Entitlement is { } secret && request.Query["entitlement"] is [{ } sent]
+                ? caller with
+                {
+                    KnowsSecret = CryptographicOperations.FixedTimeEquals(HashOf(sent), HashOf(secret)),
+                }
+            : caller;
+        return viewer.May(AccessAction.Watch, media) ? viewer : null;
+
+        static byte[] HashOf(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text)); // the comparison needs equal lengths
+    }
+
+    /// <summary>Adds the grant of the token in the request's query, if that is valid for this media and request.</summary>
     /// <exception cref="TimeoutException">The owner's keys are unknown, and the database is unavailable.</exception>
-    public async ValueTask<PlaybackGrant?> FindAsync(PrivateMedia media, string? token, HttpRequest request, CancellationToken ct) =>
-        token is not null
+    public async ValueTask<Principal> WithTokenAsync(Principal caller, AccessResource media, HttpRequest request, CancellationToken ct) =>
+        (string?)request.Query["token"] is { } token
         && media.OwnerId is { } ownerId
         && await VerifyAsync(token, ownerId, ct) is { } claims
         && claims.Allow(media, time.GetUtcNow(), request.HttpContext.Connection.RemoteIpAddress, request.Headers.Referer)
-            ? new(token, claims.MaxHeight, claims.Download == true)
-            : null;
+            ? caller with
+            {
+                Grant = new(token, claims.MaxHeight, claims.Download == true),
+            }
+            : caller;
 
     private async ValueTask<PlaybackClaims?> VerifyAsync(string token, Guid ownerId, CancellationToken ct)
     {

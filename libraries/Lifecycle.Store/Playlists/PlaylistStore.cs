@@ -21,10 +21,10 @@ public sealed class PlaylistStore(LifecycleDatabase database)
 
     /// <summary>Lists an account's playlists, newest first.</summary>
     /// <param name="visibilities">Null for all.</param>
-    public Task<List<VideoPlaylist>> ListAsync(Guid ownerId, string[]? visibilities, Guid? below, int most, CancellationToken ct) =>
+    public Task<List<VideoPlaylist>> ListAsync(Guid ownerId, Visibility[]? visibilities, Guid? below, int most, CancellationToken ct) =>
         database.Source.ListAsync(
             $"{Select} where l.owner_id = $2 and l.id < $3 and ($4::text[] is null or l.visibility = any($4)) order by l.id desc limit $5",
-            [VideoLifecycle.VisibleNames, ownerId, below ?? Guid.AllBitsSet, visibilities, most],
+            [VideoLifecycle.VisibleNames, ownerId, below ?? Guid.AllBitsSet, visibilities?.Select(VisibilityNames.Name).ToArray(), most],
             Map,
             ct
         );
@@ -132,12 +132,12 @@ public sealed class PlaylistStore(LifecycleDatabase database)
             update playlists set title = $2, description = $3, visibility = $4, video_ids = $5, updated_at = now()
             where id = $1 and (title, description, visibility, video_ids) <> ($2, $3, $4, $5)
             """,
-            [id, next.Title, next.Description, next.Visibility, kept.Select(video => video.Id).ToArray()],
+            [id, next.Title, next.Description, next.Visibility.Name(), kept.Select(video => video.Id).ToArray()],
             ct
         );
         if (isNew || changed > 0)
         {
-            await transaction.AuditAsync(isNew ? "playlist.create" : "playlist.update", id, [("visibility", next.Visibility)], ct);
+            await transaction.AuditAsync(isNew ? "playlist.create" : "playlist.update", id, [("visibility", next.Visibility.Name())], ct);
             await NotifyAsync(transaction, isNew ? WebhookEvents.PlaylistCreated : WebhookEvents.PlaylistUpdated, next, ct);
             await transaction.CommitAsync(ct);
         }
@@ -150,7 +150,7 @@ public sealed class PlaylistStore(LifecycleDatabase database)
             transaction,
             playlist.OwnerId,
             name,
-            new(playlist.Id, playlist.Title, playlist.Visibility),
+            new(playlist.Id, playlist.Title, playlist.Visibility.Name()),
             WebhookJson.Default.PlaylistEventData,
             ct
         );
@@ -161,7 +161,7 @@ public sealed class PlaylistStore(LifecycleDatabase database)
             row.GetGuid(1),
             row.GetString(2),
             row.GetString(3),
-            row.GetString(4),
+            VisibilityNames.Of(row.GetString(4)),
             row.GetFieldValue<Guid[]>(5),
             row.GetFieldValue<Guid[]>(6),
             row.GetFieldValue<DateTimeOffset>(7),

@@ -8,7 +8,7 @@ public sealed record VideoPlaylist(
     Guid OwnerId,
     string Title,
     string Description,
-    string Visibility,
+    Visibility Visibility,
     IReadOnlyList<Guid> VideoIds,
     IReadOnlyList<Guid> VisibleIds,
     DateTimeOffset CreatedAt,
@@ -19,6 +19,8 @@ public sealed record VideoPlaylist(
     public const int MaxVideos = 200;
 
     public const int MaxPerOwner = 1000;
+
+    public AccessResource Resource => new(OwnerId, Visibility, $"{Id}");
 
     /// <summary>Adds or moves videos. Without a position, new ones are appended and the others stay.</summary>
     /// <param name="position">The first one's place among the visible videos, from 0.</param>

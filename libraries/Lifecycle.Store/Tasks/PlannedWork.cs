@@ -18,12 +18,6 @@ public sealed record PlannedWork(IReadOnlyList<double> Chunks, double? Audio, in
     /// <summary>Lets viewers ask for any segment before it is encoded.</summary>
     public VersionOutline? Outline { get; init; }
 
-    /// <summary>Hides the tasks from workers of release 09ba5978, which would misread the plan.</summary>
-    public bool NeedsLaterWorker { get; init; }
-
-    /// <summary>What a worker must list beside its encoders to claim any of the tasks.</summary>
-    public IReadOnlyList<string> Features { get; init; } = [];
-
     /// <summary>ffmpeg's names of the encoders that a worker needs to claim a chunk.</summary>
     public IReadOnlyList<string> VideoEncoders { get; init; } = [];
 

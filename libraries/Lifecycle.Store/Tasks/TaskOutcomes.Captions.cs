@@ -63,7 +63,7 @@ public sealed partial class TaskOutcomes
     public Task<RunEnd> CompleteCaptionsAsync(ClaimedTask task, CancellationToken ct) =>
         EndJobAsync(
             task,
-            transaction => transaction.Connection.ExecuteAsync("delete from caption_jobs where job_id = $1", [task.JobId], ct),
+            run => run.Transaction.Connection.ExecuteAsync("delete from caption_jobs where job_id = $1", [task.JobId], ct),
             ct
         );
 }

@@ -63,21 +63,13 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                 );
                 await WriteEndAsync(run, TaskTrigger.Completed, TimeSpan.Zero, output, null, ct);
                 await AddOutlineAsync(run, work.Outline, ct);
-                if (work.NeedsLaterWorker)
-                {
-                    await transaction.Connection.ExecuteAsync(
-                        "update jobs set later_kind = coalesce(later_kind, kind) where id = $1",
-                        [job.Id],
-                        ct
-                    );
-                }
-
                 var created = work.Tasks.ToList();
                 await transaction.Connection.ExecuteAsync(
                     """
-                    insert into tasks (id, job_id, video_id, kind, ordinal, state, weight, slots, priority, job_sequence, owner, encoders)
+                    insert into tasks (
+                        id, job_id, video_id, kind, ordinal, state, weight, slots, priority, job_sequence, owner, needs, is_idle)
                     select id, $1, $2, kind, ordinal, state, weight, slots, $3, $4, (select owner from tasks where id = $11),
-                        case kind when 'chunk' then $12 when 'audio' then $13 else '{}' end || $14
+                        case kind when 'chunk' then $12 when 'audio' then $13 else '{}' end || $14::text, $15
                     from unnest($5, $6, $7, $8, $9, $10) as task (id, kind, ordinal, state, weight, slots)
                     """,
                     [
@@ -94,7 +86,8 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                         task.TaskId,
                         work.VideoEncoders.ToArray(),
                         work.AudioEncoders.ToArray(),
-                        work.Features.ToArray(),
+                        job.Kind.Capability,
+                        job.Kind.IsIdle,
                     ],
                     ct
                 );
@@ -119,14 +112,14 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
         );
 
     /// <summary>
-    /// Completes the last task of an ingest job: stores the version's documents, switches to the version, and completes job and video, in
-    /// one transaction.
+    /// Completes the last task of a version: stores its documents, switches to it, and completes job and video, in one transaction.
     /// </summary>
     public Task<RunEnd> CompleteFinalAsync(ClaimedTask task, FinishedVersion version, CancellationToken ct) =>
         EndJobAsync(
             task,
-            transaction =>
-                transaction.Connection.ExecuteAsync(
+            async run =>
+            {
+                await run.Transaction.Connection.ExecuteAsync(
                     $"""
                     with stored as (
                         insert into video_versions (video_id, version, catalogue, conformance, media, summary)
@@ -138,7 +131,14 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                     """,
                     [task.VideoId, task.Version, version.Catalogue, version.Conformance, version.Media, task.JobId],
                     ct
-                ),
+                );
+                if (run.Video.Version > 0)
+                {
+                    await VersionSwitch.CompleteAsync(run.Transaction, run.Video, task.JobId, ct);
+                }
+
+                await CaptionVersions.FollowAsync(run.Transaction, run.Video, ct);
+            },
             ct
         );
 
@@ -147,8 +147,16 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
     public Task<RunEnd> CompleteOutputAsync(ClaimedTask task, string output, CancellationToken ct) =>
         EndJobAsync(
             task,
-            transaction =>
-                transaction.Connection.ExecuteAsync("update jobs set output = $2::jsonb where id = $1", [task.JobId, output], ct),
+            run => run.Transaction.Connection.ExecuteAsync("update jobs set output = $2::jsonb where id = $1", [task.JobId, output], ct),
+            ct
+        );
+
+    /// <summary>Completes an optimisation that has nothing better to publish. Object cleanup removes what it has encoded.</summary>
+    public Task<RunEnd> CompleteUnchangedAsync(ClaimedTask task, string reason, CancellationToken ct) =>
+        EndJobAsync(
+            task,
+            run =>
+                run.Transaction.Connection.ExecuteAsync("update optimizations set reason = $2 where job_id = $1", [task.JobId, reason], ct),
             ct
         );
 
@@ -257,7 +265,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
         await transaction.PermitAsync(job, released, ct);
     }
 
-    private async Task<RunEnd> EndJobAsync(ClaimedTask task, Func<LifecycleTransaction, Task> publish, CancellationToken ct)
+    private async Task<RunEnd> EndJobAsync(ClaimedTask task, Func<LockedRun, Task> publish, CancellationToken ct)
     {
         var end = await EndAsync(
             task,
@@ -270,17 +278,7 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                 }
 
                 await WriteEndAsync(run, TaskTrigger.Completed, TimeSpan.Zero, null, null, ct);
-                await publish(run.Transaction);
-                if (run is { Job.Kind: JobKind.Ingest, Video.Version: > 0, Task.Version: > 0 })
-                {
-                    await VersionSwitch.CompleteAsync(run.Transaction, run.Video, run.Job.Id, ct);
-                }
-
-                if (run.Job.Kind == JobKind.Ingest)
-                {
-                    await CaptionVersions.FollowAsync(run.Transaction, run.Video, ct);
-                }
-
+                await publish(run);
                 await run.Transaction.MoveAsync(run.Job, run.Video, JobTrigger.LastTaskDone, null, ct);
                 await run.Transaction.SweepAsync(run.Video.Id, ct);
             },

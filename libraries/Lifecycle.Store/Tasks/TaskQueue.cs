@@ -55,8 +55,6 @@ public sealed record ClaimedTask(
     /// <summary>Why the job makes a later version of a READY video, or <see langword="null"/> if it does not.</summary>
     public EditKind? Edit { get; init; }
 
-    public bool IsIdleWork => Edit == EditKind.Optimize;
-
     /// <summary>The tracks for which viewers have moved it ahead. Empty if it runs in its own place.</summary>
     public IReadOnlyList<string> WantedTracks { get; init; } = [];
 
@@ -66,12 +64,12 @@ public sealed record ClaimedTask(
     /// <summary>What earlier runs of a chunk have made for viewers, as JSON.</summary>
     public string? EarlierOutput { get; init; }
 
-    /// <summary>The encoders of the worker that has claimed it.</summary>
-    internal string[] WorkerEncoders { get; init; } = [];
+    /// <summary>Those of the worker that has claimed it.</summary>
+    internal string[] Capabilities { get; init; } = [];
 
     internal const string Columns =
         "t.id, t.job_id, t.video_id, t.kind, t.ordinal, t.attempt, j.version, t.lease_token, j.trace_parent, "
-        + "coalesce(j.later_kind, j.kind), t.slots, j.source_key, j.range_start, j.range_end, j.edit";
+        + "j.kind, t.slots, j.source_key, j.range_start, j.range_end, j.edit";
 
     internal static ClaimedTask Map(NpgsqlDataReader row) =>
         new(
@@ -84,13 +82,13 @@ public sealed record ClaimedTask(
             row.GetInt32(6),
             row.GetInt64(7),
             row.GetNullable<string>(8),
-            JobLifecycle.ParseKind(row.GetString(9)),
+            JobKind.Of(row.GetString(9)),
             row.GetInt32(10)
         )
         {
             SourceKey = row.GetNullable<string>(11) ?? ObjectKeys.Source(row.GetGuid(2)),
             Range = new(row.GetDouble(12), row.GetNullable<double?>(13)),
-            Edit = row.IsDBNull(14) ? null : Enum.Parse<EditKind>(row.GetString(14), ignoreCase: true),
+            Edit = row.IsDBNull(14) ? null : EditKinds.Of(row.GetString(14)),
         };
 }
 
@@ -103,10 +101,16 @@ public sealed record ClaimRoom(int Free, int Slots, int MaxJobs)
     /// <summary>The encoders of the worker's ffmpeg. Tasks that need another are left to other workers.</summary>
     public IReadOnlyList<string> Encoders { get; init; } = [];
 
+    /// <summary>The slots that the worker offers to idle work, which it preempts for any other.</summary>
+    public int FreeForIdleWork { get; init; }
+
     /// <summary>
     /// An awaited task of these kinds needs no free slot, if the worker runs only tasks of the same owner. It slows no other owner then.
     /// </summary>
     public IReadOnlyList<TaskKind> Extra { get; init; } = [];
+
+    /// <summary>Lists what a worker of this version can do. It claims a task only if the list has all that the task needs.</summary>
+    internal static string[] CapabilitiesOf(IEnumerable<string> encoders) => [.. JobKind.All.Select(kind => kind.Capability), .. encoders];
 }
 
 public enum HeartbeatResponse
@@ -129,7 +133,7 @@ public sealed record ClaimResult(ClaimedTask? Task, DateTimeOffset? NextDue, boo
 /// Claims tasks and renews their leases. Owners take turns (<see cref="FairQueueing"/>). The tasks of one owner are ordered by priority
 /// (highest first), job sequence and task ordinal, after those that viewers want. Claims lock video, job and task in this order.
 /// </summary>
-public sealed partial class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions> leases)
+public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions> leases)
 {
     /// <summary>The lease's duration without a heartbeat.</summary>
     public TimeSpan Lease => leases.Value.Lease;
@@ -141,44 +145,21 @@ public sealed partial class TaskQueue(LifecycleDatabase database, IOptions<Lease
     /// <summary>An arbitrary constant that identifies the advisory lock for counting running jobs.</summary>
     private const long ConcurrencyLock = 0x56_50_4d_43; // "VPMC"
 
-    /// <summary>A priority above that of any job.</summary>
+    /// <summary>A priority above that of any job. next_task.sql has it too.</summary>
     internal const int BeforeAllTurns = 11;
-
-    /// <summary>SQL: from when task <c>t</c> can be claimed. See <see cref="NewJob.NeedsLaterWorker"/>.</summary>
-    private const string Due = "coalesce(t.later_run_after, t.run_after)";
 
     /// <summary>SQL: whether a viewer's request is waiting for task <c>t</c>.</summary>
     private const string IsAwaited = "(t.wanted_at is not null and coalesce(t.awaited_until > now(), false))";
 
-    private const string Claimable = $"""
-        select t.id, t.job_id, t.video_id, t.slots, t.job_sequence, t.priority, t.kind, t.wanted_at, {IsAwaited} as is_awaited
-        from tasks t join jobs j on j.id = t.job_id
-        where t.owner = o.owner and t.state = 'runnable' and {Due} <= now() and j.state in ('queued', 'processing')
-        and t.encoders <@ $4
-        and ((select count(distinct job_id) from tasks where state = 'leased' and owner <> {IdleWork.Owner}) < $1
-            or exists (select from tasks l where l.job_id = t.job_id and l.state = 'leased'))
-        """;
+    private const string CountOpen =
+        "select count(*) from tasks t join jobs j on j.id = t.job_id where t.state = 'runnable' and j.state in ('queued', 'processing')";
 
-    /// <summary>
-    /// Viewers choose only among an owner's tasks, never whose turn it is. Awaited tasks come in the order of their requests, the short
-    /// audio first. Of the other wanted ones, the newest is the most likely to be played.
-    /// </summary>
-    private static readonly string _firstDue = $"""
-        select t.id, t.job_id, t.video_id, least(t.slots, $2), t.is_awaited and t.kind = any($5)
-            and not exists (select from tasks l where l.state = 'leased' and l.worker_id = $6 and l.owner <> o.owner)
-        from turns o cross join lateral (
-            select * from (
-                ({Claimable} order by t.priority desc, t.job_sequence, t.ordinal, t.kind limit 1)
-                union all {Claimable} and t.wanted_at is not null) t
-            order by t.priority < {BeforeAllTurns}, not t.is_awaited, t.wanted_at is null, t.kind,
-                case when t.is_awaited then t.wanted_at end, t.wanted_at desc limit 1) t
-        order by t.priority < {BeforeAllTurns}, floor((o.served + {FairQueueing.RunningSql}) / $3), t.job_sequence limit 1
-        """;
+    private static readonly string _nextTask = typeof(TaskQueue).Assembly.ReadSql("next_task.sql");
 
-    /// <summary>Claims the first task in order for which the worker has the encoders, if it has enough free slots.</summary>
+    /// <summary>Claims the first task in order that the worker can do, if it has enough free slots.</summary>
     public async Task<ClaimResult> ClaimAsync(string workerId, ClaimRoom room, CancellationToken ct)
     {
-        var encoders = room.Encoders.ToArray();
+        var capabilities = ClaimRoom.CapabilitiesOf(room.Encoders);
         var extra = room.Extra.Select(TaskLifecycle.NameOf).ToArray();
         while (true)
         {
@@ -186,12 +167,20 @@ public sealed partial class TaskQueue(LifecycleDatabase database, IOptions<Lease
             // The candidate is read without a lock, because the video must be locked first. After a lost race, the loop tries again.
             if (
                 await transaction.Connection.FirstAsync(
-                    _firstDue,
-                    [room.MaxJobs, room.Slots, FairQueueing.Seconds, encoders, extra, workerId],
-                    row => new Candidate(row.GetGuid(0), row.GetGuid(1), row.GetGuid(2), row.GetInt32(3), row.GetBoolean(4)),
+                    _nextTask,
+                    [room.MaxJobs, room.Slots, FairQueueing.Seconds, capabilities, extra, workerId],
+                    row => new Candidate(
+                        row.GetGuid(0),
+                        row.GetGuid(1),
+                        row.GetGuid(2),
+                        row.GetInt32(3),
+                        row.GetBoolean(4),
+                        row.GetBoolean(5)
+                    ),
                     ct
                 )
-                is not { } candidate
+                    is not { } candidate
+                || (candidate.IsIdle && candidate.Slots > room.FreeForIdleWork)
             )
             {
                 return new(null, await NextDueAsync(transaction.Connection, ct));
@@ -205,12 +194,12 @@ public sealed partial class TaskQueue(LifecycleDatabase database, IOptions<Lease
             if (
                 await transaction.LockVideoAsync(candidate.VideoId, ct) is { } video
                 && await transaction.LockJobAsync(candidate.JobId, ct) is { } job
-                && await HasRoomAsync(transaction, job, room.MaxJobs, ct)
+                && (candidate.IsIdle || await HasRoomAsync(transaction, job, room.MaxJobs, ct))
                 && await TryLeaseAsync(transaction, video, job, candidate, workerId, ct) is { } task
             )
             {
                 await transaction.CommitAsync(ct);
-                return new(task with { WorkerEncoders = encoders }, null);
+                return new(task with { Capabilities = capabilities }, null);
             }
         }
     }
@@ -219,16 +208,11 @@ public sealed partial class TaskQueue(LifecycleDatabase database, IOptions<Lease
     public Task<bool> IsAnyAwaitedAsync(CancellationToken ct) =>
         database.Source.ScalarAsync<bool>($"select exists (select from tasks t where t.state = 'runnable' and {IsAwaited})", [], ct);
 
-    /// <summary>Counts the tasks that can be claimed now or later, except those of optimisations.</summary>
-    public Task<long> DepthAsync(CancellationToken ct) =>
-        database.Source.ScalarAsync<long>(
-            $"""
-            select count(*) from tasks t join jobs j on j.id = t.job_id where t.state = 'runnable' and j.state in ('queued', 'processing')
-            and {IdleWork.IsOtherJob}
-            """,
-            [],
-            ct
-        );
+    /// <summary>Counts the tasks that can be claimed now or later, except idle work.</summary>
+    public Task<long> DepthAsync(CancellationToken ct) => database.Source.ScalarAsync<long>($"{CountOpen} and not t.is_idle", [], ct);
+
+    /// <summary>Whether any task can be claimed now or later.</summary>
+    public async Task<bool> HasWorkAsync(CancellationToken ct) => await database.Source.ScalarAsync<long>(CountOpen, [], ct) > 0;
 
     /// <summary>Handles a heartbeat: renews the lease, stores the progress (0 to 1), and returns whether to continue.</summary>
     public async Task<HeartbeatResponse> RenewAsync(ClaimedTask task, double progress, CancellationToken ct)
@@ -243,7 +227,7 @@ public sealed partial class TaskQueue(LifecycleDatabase database, IOptions<Lease
         );
         return job is null ? HeartbeatResponse.Lost
             : JobLifecycle.Table.Parse(job) != JobState.Processing
-            || await database.Source.ScalarAsync<bool>(FairQueueing.YieldsSql, [task.TaskId, FairQueueing.Seconds, task.WorkerEncoders], ct)
+            || await database.Source.ScalarAsync<bool>(FairQueueing.YieldsSql, [task.TaskId, FairQueueing.Seconds, task.Capabilities], ct)
                 ? HeartbeatResponse.Stop
             : HeartbeatResponse.Continue;
     }
@@ -267,8 +251,8 @@ public sealed partial class TaskQueue(LifecycleDatabase database, IOptions<Lease
             with claimed as (
                 update tasks t set state = $2, lease_token = nextval('lease_tokens'), lease_until = now() + $3, worker_id = $4,
                     started_at = now()
-                from jobs j where t.id = $1 and t.state = 'runnable' and {Due} <= now() and j.id = t.job_id
-                returning {ClaimedTask.Columns}, now() - {Due},
+                from jobs j where t.id = $1 and t.state = 'runnable' and t.run_after <= now() and j.id = t.job_id
+                returning {ClaimedTask.Columns}, now() - t.run_after,
                     case when t.wanted_at is not null then t.wanted_tracks end, {IsAwaited}, t.output::text),
             noted as (insert into task_runs (task_id, lease_token, attempt, worker_id) select id, lease_token, attempt, $4 from claimed)
             select * from claimed
@@ -304,10 +288,7 @@ public sealed partial class TaskQueue(LifecycleDatabase database, IOptions<Lease
 
         await transaction.Connection.ExecuteAsync("select pg_advisory_xact_lock($1)", [ConcurrencyLock], ct);
         return await transaction.Connection.ScalarAsync<bool>(
-            $"""
-            select count(distinct job_id) < $1 or coalesce(bool_or(job_id = $2), false)
-            from tasks where state = 'leased' and owner <> {IdleWork.Owner}
-            """,
+            "select count(distinct job_id) < $1 or coalesce(bool_or(job_id = $2), false) from tasks where state = 'leased' and not is_idle",
             [mostJobs, job.Id],
             ct
         );
@@ -315,14 +296,14 @@ public sealed partial class TaskQueue(LifecycleDatabase database, IOptions<Lease
 
     private static Task<DateTimeOffset?> NextDueAsync(NpgsqlConnection connection, CancellationToken ct) =>
         connection.FirstAsync(
-            $"""
-            select min({Due}) from tasks t join jobs j on j.id = t.job_id
-            where t.state = 'runnable' and {Due} > now() and j.state in ('queued', 'processing')
+            """
+            select min(t.run_after) from tasks t join jobs j on j.id = t.job_id
+            where t.state = 'runnable' and t.run_after > now() and j.state in ('queued', 'processing')
             """,
             [],
             row => row.GetNullable<DateTimeOffset?>(0),
             ct
         );
 
-    private sealed record Candidate(Guid TaskId, Guid JobId, Guid VideoId, int Slots, bool CanBeExtra);
+    private sealed record Candidate(Guid TaskId, Guid JobId, Guid VideoId, int Slots, bool IsIdle, bool CanBeExtra);
 }

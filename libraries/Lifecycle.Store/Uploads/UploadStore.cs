@@ -108,7 +108,7 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
             """
             with begun as (
                 insert into videos (
-                    id, state, file_name, upload_token, upload_lease, trace_parent, owner_id, is_partial, client, visibility)
+                    id, state, file_name, upload_token, upload_lease, trace_parent, owner_id, is_partial, client, privacy)
                 values ($1, $2, $3, nextval('lease_tokens'), now() + $4, $5, $7, $8, $9, $10) returning id, sequence, upload_token),
             noted as (insert into video_history (video_id, sequence, trigger, state) select id, sequence, $6, $2 from begun)
             select upload_token from begun

@@ -79,7 +79,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
                 hash,
                 maxBytes,
                 fields.Title,
-                fields.Visibility,
+                fields.Visibility?.Name(),
                 life,
                 (long)most,
                 fields.Description,
@@ -245,7 +245,12 @@ public sealed class UploadTokens(LifecycleDatabase database)
             row.GetGuid(0),
             row.GetGuid(1),
             row.GetInt64(2),
-            new(row.GetNullable<string>(3), row.GetNullable<string>(8), row.GetNullable<string[]>(9), row.GetNullable<string>(4)),
+            new(
+                row.GetNullable<string>(3),
+                row.GetNullable<string>(8),
+                row.GetNullable<string[]>(9),
+                row.IsDBNull(4) ? null : VisibilityNames.Of(row.GetString(4))
+            ),
             row.GetFieldValue<DateTimeOffset>(5),
             row.GetFieldValue<DateTimeOffset>(6),
             row.GetNullable<Guid?>(7)

@@ -12,22 +12,25 @@ internal sealed record VersionContent(string? SourceKey, SourceRange Range);
 internal sealed record PendingEdit(Guid JobId, int Version, EditKind Kind, bool IsOpen, VersionContent Content);
 
 /// <summary>
-/// Starts the ingest jobs that make later versions of READY videos (ADR 50). Such a job changes nothing before its last transaction. A
+/// Starts the jobs that make later versions of READY videos (ADR 50). Such a job changes nothing before its last transaction. A
 /// video has one at most, so versions are published in the order of their numbers.
 /// </summary>
 internal static class VersionJobs
 {
+    /// <summary>SQL: whether job <c>j</c> makes a version that can still be published.</summary>
+    public const string IsPendingSql = $"(j.kind = 'ingest' or j.edit is not null) and {ObjectReferences.KeepsResultsSql}";
+
     public static Task<PendingEdit?> PendingAsync(LifecycleTransaction transaction, Guid videoId, CancellationToken ct) =>
         transaction.Connection.FirstAsync(
             $"""
-            select j.id, j.version, coalesce(j.edit, 'encode'), j.state <> 'failed', j.source_key, j.range_start, j.range_end
-            from jobs j where j.video_id = $1 and j.kind = 'ingest' and {ObjectReferences.KeepsResultsSql} order by j.sequence desc
+            select j.id, j.version, j.edit, j.state <> 'failed', j.source_key, j.range_start, j.range_end
+            from jobs j where j.video_id = $1 and {IsPendingSql} order by j.sequence desc
             """,
             [videoId],
             row => new PendingEdit(
                 row.GetGuid(0),
                 row.GetInt32(1),
-                Enum.Parse<EditKind>(row.GetString(2), ignoreCase: true),
+                EditKinds.Of(row.GetNullable<string>(2)),
                 row.GetBoolean(3),
                 new(row.GetNullable<string>(4), new(row.GetDouble(5), row.GetNullable<double?>(6)))
             ),
@@ -35,13 +38,15 @@ internal static class VersionJobs
         );
 
     /// <summary>Starts a version in place of the pending one.</summary>
+    /// <param name="job">Gives the kind and the priority. Default: an ingest job.</param>
     /// <returns>Its job.</returns>
     public static async Task<Guid> StartAsync(
         LifecycleTransaction transaction,
         LockedVideo video,
         EditKind kind,
         VersionContent content,
-        CancellationToken ct
+        CancellationToken ct,
+        NewJob? job = null
     )
     {
         await DiscardAsync(transaction, video, ct);
@@ -51,14 +56,9 @@ internal static class VersionJobs
             [video.Id, video.Version],
             ct
         );
-        NewJob job = new(JobKind.Ingest, version) { NeedsLaterWorker = true };
-        var jobId = await JobStore.InsertAsync(transaction, video, JobTrigger.Created, job, ct);
-        await transaction.Connection.ExecuteAsync(
-            "update jobs set edit = lower($2), source_key = $3, range_start = $4, range_end = $5 where id = $1",
-            [jobId, kind.ToString(), content.SourceKey, content.Range.Start, content.Range.End],
-            ct
-        );
-        return jobId;
+        job ??= new(JobKind.Ingest, 0);
+        job = job with { Version = version, Edit = (kind, content.SourceKey, content.Range) };
+        return await JobStore.InsertAsync(transaction, video, JobTrigger.Created, job, ct);
     }
 
     /// <summary>Cancels the pending version. A failed one loses its dead letter, because a replay would undo later edits.</summary>

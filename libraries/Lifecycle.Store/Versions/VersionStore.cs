@@ -1,7 +1,6 @@
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Limiting;
-using Lifecycle.Store.Objects;
 
 namespace Lifecycle.Store.Versions;
 
@@ -57,7 +56,7 @@ public sealed class VersionStore(LifecycleDatabase database)
                     p.created_at, p.played_until, null::uuid, p.source_key
                 from video_versions p where p.video_id = v.id and (p.version = v.version or p.played_until is not null)
                 union all select j.version, j.range_start, j.range_end, null, null, j.created_at, null, j.id, j.source_key
-                from jobs j where j.video_id = v.id and j.kind = 'ingest' and {ObjectReferences.KeepsResultsSql}) a
+                from jobs j where j.video_id = v.id and {VersionJobs.IsPendingSql}) a
             left join video_sources s on s.video_id = v.id and s.source_key is not distinct from a.source_key
             where v.id = $1 order by a.version desc
             """,

@@ -15,7 +15,7 @@ internal static class VersionSwitch
     public static async Task CompleteAsync(LifecycleTransaction transaction, LockedVideo video, Guid jobId, CancellationToken ct)
     {
         var connection = transaction.Connection;
-        await VersionJobs.MarkEditedAsync(transaction, video.Id, ct); // release 09ba5978 can have created the job
+        await VersionJobs.MarkEditedAsync(transaction, video.Id, ct); // a job that was stored in format 2 has not done this
         await ChapterStore.CarryOverAsync(transaction, video, jobId, ct);
         await connection.ExecuteAsync(
             """
@@ -78,7 +78,7 @@ internal static class VersionSwitch
             """
             with removed as (delete from video_versions where video_id = $1 and version = $2 and played_until is not null returning 1),
             swept as (
-                insert into all_sweeps (video_id, due, purges)
+                insert into sweeps (video_id, due, purges)
                 select $1, now() + after, true from removed, unnest('{5 s, 50 s}'::interval[]) after
                 on conflict (video_id, due) do update set purges = true)
             update videos set revision = revision + 1 from removed where id = $1

@@ -24,10 +24,8 @@ public sealed record VideoFilter(Guid? OwnerId, string[] States, VideoOrder Orde
 {
     public SearchQuery? Search { get; init; }
 
-    public string? Visibility { get; init; }
-
-    /// <summary>Whether internal videos count as public.</summary>
-    internal bool IncludesInternal { get; init; }
+    /// <summary>The videos have one of them. Empty for any.</summary>
+    public IReadOnlyList<Visibility> Visibilities { get; init; } = [];
 
     /// <summary>Whether the list has the videos that match only in their captions, instead of the others.</summary>
     internal bool IsSpoken { get; init; }
@@ -39,23 +37,21 @@ public sealed record VideoFilter(Guid? OwnerId, string[] States, VideoOrder Orde
 
     public DateTimeOffset? CreatedBefore { get; init; }
 
-    /// <summary>Narrows the filter to what everyone can find. File names are not public.</summary>
-    /// <param name="isMember">Whether the reader can also find internal videos.</param>
-    public VideoFilter ForEveryone(bool isMember = false) =>
-        this with
+    /// <summary>Narrows the filter to what the caller can find of any account. File names are not public.</summary>
+    public VideoFilter FindableBy(Principal caller)
+    {
+        var findable = Array.FindAll(caller.Findable(), each => Visibilities.Count == 0 || Visibilities.Contains(each));
+        return this with
         {
             OwnerId = null,
-            States =
-                Visibility is null or OwnerFields.Public || (isMember && Visibility == OwnerFields.Internal)
-                    ? [.. States.Intersect([VideoLifecycle.Table.NameOf(VideoState.Ready)])]
-                    : [],
-            Visibility = Visibility ?? OwnerFields.Public,
-            IncludesInternal = isMember && Visibility is null,
+            States = findable.Length > 0 ? [.. States.Intersect([VideoLifecycle.Table.NameOf(VideoState.Ready)])] : [],
+            Visibilities = findable,
             Search = Search is null ? null : Search with { FileText = null },
         };
+    }
 
     /// <summary>Whether <c>video_words</c> decides which videos match.</summary>
-    internal bool UsesWords => Search is not null || Visibility is not null || Tags.Count > 0;
+    internal bool UsesWords => Search is not null || Visibilities.Count > 0 || Tags.Count > 0;
 }
 
 /// <summary>The place of a video in a list. The next page begins after it, even if the video has changed or was deleted.</summary>

@@ -51,11 +51,11 @@ internal sealed partial class VideoListSql
             return;
         }
 
-        // The owner's mark is left out: for a rare word, the index would read that of every video of a large account.
-        var orInternal = filter.IncludesInternal ? $" | {Quoted($"+{OwnerFields.Internal}")}" : "";
         IEnumerable<string> marks =
         [
-            .. filter.Visibility is { } visibility ? (string[])[Quoted($"+{visibility}") + orInternal] : [],
+            .. filter.Visibilities.Count > 0
+                ? (string[])[string.Join(" | ", filter.Visibilities.Select(each => Quoted($"+{each.Name()}")))]
+                : [],
             .. filter.Tags.Select(tag => Quoted($"#{tag}")),
         ];
         _query = _marks = string.Join(" && ", marks.Select(mark => $"{Value(mark)}::tsquery"));

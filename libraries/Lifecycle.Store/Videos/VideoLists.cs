@@ -53,9 +53,15 @@ public sealed partial class VideoLists(LifecycleDatabase database)
     }
 
     /// <summary>Merges an account's list with that of public videos, so that each is read with its own indexes.</summary>
-    public async Task<FoundVideos> ListWithPublicAsync(VideoFilter own, bool isMember, VideoPosition? after, int most, CancellationToken ct)
+    public async Task<FoundVideos> ListWithPublicAsync(
+        VideoFilter own,
+        Principal caller,
+        VideoPosition? after,
+        int most,
+        CancellationToken ct
+    )
     {
-        var everyone = own.ForEveryone(isMember);
+        var everyone = own.FindableBy(caller);
         var owned = await ListAsync(own, after, most, ct);
         if (everyone.States.Length == 0)
         {

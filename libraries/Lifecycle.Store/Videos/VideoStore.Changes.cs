@@ -22,10 +22,10 @@ public sealed partial class VideoStore
         if (
             change(video) is not { } fields
             || await connection.ExecuteAsync(
-                $"""
-                update videos v set title = $2, description = $3, tags = $4, language = $5, metadata = $6::jsonb, visibility = $7,
+                """
+                update videos v set title = $2, description = $3, tags = $4, language = $5, metadata = $6::jsonb, privacy = $7,
                     allows_download = $8, updated_at = now()
-                where id = $1 and (title, description, tags, language, metadata, {OwnerFields.VisibilitySql}, allows_download)
+                where id = $1 and (title, description, tags, language, metadata, privacy, allows_download)
                     is distinct from ($2::text, $3::text, $4::text[], $5::text, $6::jsonb, $7::text, $8::boolean)
                 """,
                 [
@@ -35,7 +35,7 @@ public sealed partial class VideoStore
                     fields.Tags.ToArray(),
                     fields.Language,
                     fields.Metadata,
-                    fields.Visibility,
+                    fields.Visibility.Name(),
                     fields.AllowsDownload,
                 ],
                 ct
@@ -61,7 +61,7 @@ public sealed partial class VideoStore
             "video.update",
             videoId,
             [
-                ("visibility", fields.Visibility == video.Fields.Visibility ? null : fields.Visibility),
+                ("visibility", fields.Visibility == video.Fields.Visibility ? null : fields.Visibility.Name()),
                 (
                     "allow_download",
                     fields.AllowsDownload == video.Fields.AllowsDownload ? null

@@ -1,6 +1,5 @@
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Objects;
-using Lifecycle.Store.Playback;
 
 namespace Lifecycle.Store.Videos;
 
@@ -14,13 +13,12 @@ public sealed record EarlyPosition(Guid JobId, long Sequence)
 
 /// <summary>A video that may be playable before it is READY.</summary>
 /// <param name="IsPlayable">Whether players can start: picture and sound have begun, where the source has them.</param>
-/// <param name="Private">Null if everyone who knows the id can play the video.</param>
 /// <param name="Position">Where the next read continues.</param>
 /// <param name="Added">What was published since the reader's position, or everything if another job has begun.</param>
 public sealed record EarlyVideoRow(
     VideoState State,
     bool IsPlayable,
-    PrivateMedia? Private,
+    AccessResource Resource,
     EarlyPosition Position,
     IReadOnlyList<EarlySegments> Added
 )
@@ -75,7 +73,7 @@ public sealed partial class VideoStore
     {
         var rows = await database.Source.ListAsync(
             $"""
-            select v.state, coalesce({HasBegunSql}, false), {PrivateMedia.VideoSql}, j.id, e.sequence, e.first, e.part::text,
+            select v.state, coalesce({HasBegunSql}, false), {AccessSql.Video}, j.id, e.sequence, e.first, e.part::text,
                 exists (select from outlines o where o.job_id = j.id)
             from videos v
             left join lateral (
@@ -89,7 +87,7 @@ public sealed partial class VideoStore
                 (
                     State: VideoLifecycle.Table.Parse(row.GetString(0)),
                     IsPlayable: row.GetBoolean(1),
-                    Private: PrivateMedia.Read(videoId, row, 2),
+                    Resource: AccessSql.Read($"{videoId}", row, 2),
                     JobId: row.GetNullable<Guid>(5),
                     Sequence: row.GetNullable<long>(6),
                     HasOutline: row.GetBoolean(9),
@@ -108,7 +106,7 @@ public sealed partial class VideoStore
         return new(
             first.State,
             first.IsPlayable,
-            first.Private,
+            first.Resource,
             new(first.JobId, sequence),
             [.. rows.Select(row => row.Added).OfType<EarlySegments>()]
         )

@@ -5,7 +5,6 @@ using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Edge;
-using Lifecycle.Store.Playback;
 
 namespace Lifecycle.Store.Videos;
 
@@ -33,8 +32,8 @@ public sealed record VideoStatus(
     /// <summary>Whether its whole length can be played before it is READY.</summary>
     public bool IsSeekable { get; init; }
 
-    /// <summary>Only of the current state. Null if everyone who knows the id can see the video.</summary>
-    public PrivateMedia? Private { get; init; }
+    /// <summary>Known only of a video's current status.</summary>
+    public AccessResource? Resource { get; init; }
 }
 
 /// <summary>A video, as shown to its owner.</summary>
@@ -55,6 +54,8 @@ public sealed record VideoDetails(
 )
 {
     public required OwnerFields Fields { get; init; }
+
+    public required AccessResource Resource { get; init; }
 
     /// <summary>The title that the owner has set, or else the name of the uploaded file.</summary>
     public string Title => Fields.TitleOr(FileName);
@@ -95,13 +96,14 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             coalesce(p.media, v.probe)::text, v.created_at, v.updated_at, {EdgeCopies.StateSql},
             {OwnerFields.Columns}, coalesce(v.ready_at, p.created_at), {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql},
         v.takedown_reason, v.taken_down_at,
-        v.version, {ServedRange.Columns}, v.source_key, v.poster::text, v.allows_download, {CaptionRows.TracksSql}, {IsSeekableSql}
+        v.version, {ServedRange.Columns}, v.source_key, v.poster::text, v.allows_download, {CaptionRows.TracksSql}, {IsSeekableSql},
+        {AccessSql.Video}
         """;
 
     internal const string Tables = "from videos v left join video_versions p on p.video_id = v.id and p.version = v.version";
 
     /// <summary>The index of the first column after <see cref="Columns"/>.</summary>
-    internal const int ColumnCount = 31;
+    internal const int ColumnCount = 34;
 
     public Task<VideoDetails?> FindAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync($"{Select} where v.id = $1 and v.state = any($2)", [videoId, VideoLifecycle.VisibleNames], Map, ct);
@@ -118,7 +120,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
                 case when v.state = 'READY' then 1 else coalesce((
                     select {JobProgress.Sql} from jobs j where j.video_id = v.id and j.kind = 'ingest'
                         order by j.sequence desc limit 1), 0) end,
-                {IsPlayableSql}, {IsSeekableSql}, {PrivateMedia.VideoSql}
+                {IsPlayableSql}, {IsSeekableSql}, {AccessSql.Video}
             from videos v where v.id = any($1) and v.state = any($2)
             """,
             [videoIds.ToArray(), VideoLifecycle.VisibleNames],
@@ -127,7 +129,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
                 {
                     IsPlayable = row.GetBoolean(7),
                     IsSeekable = row.GetBoolean(8),
-                    Private = PrivateMedia.Read(row.GetGuid(0), row, 9),
+                    Resource = AccessSql.Read($"{row.GetGuid(0)}", row, 9),
                 },
             ct
         );
@@ -149,7 +151,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
     public Task<PublishedVideo?> PublishedAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync(
             $"""
-            select v.state, p.catalogue::text, p.conformance::text, {EdgeCopies.ReadySql}, {PrivateMedia.VideoSql},
+            select v.state, p.catalogue::text, p.conformance::text, {EdgeCopies.ReadySql}, {AccessSql.Video},
                 v.revision, {ServedRange.Columns}, v.poster::text, {CaptionRows.TracksSql}
             from videos v
             left join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1 and v.state = any($2)
@@ -160,7 +162,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
                 row.GetNullable<string>(1),
                 row.GetNullable<string>(2),
                 row.GetNullable<Guid?>(3),
-                PrivateMedia.Read(videoId, row, 4)
+                AccessSql.Read($"{videoId}", row, 4)
             )
             {
                 Revision = row.GetInt32(7),
@@ -186,21 +188,12 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             ct
         );
 
-    /// <summary>Names the video as its playback tokens do. The tokens of a live stream are valid for its recording, too.</summary>
-    public async Task<PrivateMedia> MediaOfAsync(Guid videoId, Guid? ownerId, CancellationToken ct) =>
-        await database.Source.FirstAsync(
-            $"select s.id, {PrivateMedia.ChannelSql} from streams s where video_id = $1",
-            [videoId],
-            row => new PrivateMedia(ownerId, $"{videoId}", row.GetString(0)) { ChannelId = row.GetNullable<string>(1) },
-            ct
-        ) ?? new(ownerId, $"{videoId}");
-
     /// <summary>What is served of those videos that are still visible, and to whom. Replicas check their caches with it.</summary>
     public async Task<IReadOnlyDictionary<Guid, ServedFrom>> ServedAmongAsync(IReadOnlyCollection<Guid> videoIds, CancellationToken ct)
     {
         var rows = await database.Source.ListAsync(
             $"""
-            select v.id, v.version, {EdgeCopies.ReadySql}, {PrivateMedia.VideoSql}, v.revision
+            select v.id, v.version, {EdgeCopies.ReadySql}, {AccessSql.Video}, v.revision
             from videos v
             where v.id = any($1) and v.state = any($2)
             """,
@@ -211,7 +204,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
                     From: new ServedFrom(
                         row.GetInt32(1),
                         row.GetNullable<Guid?>(2),
-                        PrivateMedia.Read(row.GetGuid(0), row, 3),
+                        AccessSql.Read($"{row.GetGuid(0)}", row, 3),
                         row.GetInt32(6)
                     )
                 ),
@@ -236,6 +229,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
         )
         {
             Fields = OwnerFields.Read(row, 11) with { AllowsDownload = row.GetBoolean(28) },
+            Resource = AccessSql.Read($"{row.GetGuid(0)}", row, 31) with { AllowsDownload = row.GetBoolean(28) },
             Served = row.IsDBNull(17) ? null : ServedVersion.Read(row.GetFieldValue<DateTimeOffset>(17), row.GetString(18)),
             Files = VideoFile.Read(row.GetNullable<string>(19)),
             IsPlayable = row.GetBoolean(20),
@@ -265,8 +259,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
 
 /// <summary>The documents are JSON, and null until the first version is READY.</summary>
 /// <param name="EdgeCopy">The served version's edge copy, if it is completely placed.</param>
-/// <param name="Private">Null if everyone who knows the id can play the video.</param>
-public sealed record PublishedVideo(VideoState State, string? Catalogue, string? Conformance, Guid? EdgeCopy, PrivateMedia? Private)
+public sealed record PublishedVideo(VideoState State, string? Catalogue, string? Conformance, Guid? EdgeCopy, AccessResource Resource)
 {
     /// <summary>Grows with every change to tracks, poster and versions; 0 before the first.</summary>
     public int Revision { get; init; }
@@ -282,5 +275,4 @@ public sealed record PublishedVideo(VideoState State, string? Catalogue, string?
 /// <param name="Catalogue">As JSON.</param>
 public sealed record KeptVersion(string Catalogue, SourceRange Range);
 
-/// <param name="Private">Null if everyone who knows the id can play the video.</param>
-public sealed record ServedFrom(int Version, Guid? EdgeCopy, PrivateMedia? Private = null, int Revision = 0);
+public sealed record ServedFrom(int Version, Guid? EdgeCopy, AccessResource Resource, int Revision);

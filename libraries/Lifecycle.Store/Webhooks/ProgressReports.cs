@@ -70,7 +70,7 @@ public sealed class ProgressReports(LifecycleDatabase database, WebhookSignal si
             left join lateral (
                 select l.id, l.progress, l.state, l.lease_until, exists (select from webhook_attempts a where a.delivery_id = l.id) as tried
                 from webhook_deliveries l where l.job_id = j.id and l.webhook_id = w.id order by l.id desc limit 1) d on true
-            where j.state = 'processing' and {IdleWork.IsOtherJob} and (d.lease_until is null or d.lease_until < now())
+            where j.state = 'processing' and j.sends_webhooks and (d.lease_until is null or d.lease_until < now())
             order by d.id nulls first limit $1
             """,
             [Batch, WebhookEvents.KeyOf(WebhookEvents.JobProgress)],

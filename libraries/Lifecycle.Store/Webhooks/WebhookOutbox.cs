@@ -75,7 +75,7 @@ public static class WebhookOutbox
             name,
             $"""
             select {JobEventRow.Columns}, {WebhooksOf("v.owner_id")}
-            from jobs j join videos v on v.id = j.video_id where j.id = $1 and ($3 or j.started_at = now()) and {IdleWork.IsOtherJob}
+            from jobs j join videos v on v.id = j.video_id where j.id = $1 and ($3 or j.started_at = now()) and j.sends_webhooks
             """,
             [jobId, WebhookEvents.KeyOf(name), name != WebhookEvents.JobStarted],
             JobEventRow.Map,

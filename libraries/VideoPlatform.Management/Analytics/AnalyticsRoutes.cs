@@ -41,24 +41,18 @@ internal static class AnalyticsRoutes
             .Fails(Problems.InvalidField);
 
     private static async Task<IResult> GetAsync(
-        string videoId,
+        ManagedVideo managed,
         string? from,
         string? to,
         int? version,
         string? format,
         string? table,
-        Caller caller,
-        VideoStore videos,
         ViewingStore viewing,
         TimeProvider time,
         CancellationToken ct
     )
     {
-        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
+        var video = managed.Video;
         if (
             DayOf(to, DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime)) is not { } last
             || DayOf(from, DateOnly.FromDayNumber(Math.Max(0, last.DayNumber - DefaultDays + 1))) is not { } first

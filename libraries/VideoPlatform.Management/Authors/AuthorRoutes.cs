@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Playlists;
 using VideoPlatform.Management.Playlists;
 using VideoPlatform.Management.Requests;
@@ -115,16 +114,15 @@ internal static partial class AuthorRoutes
             return Problems.UnknownUser.ToResult();
         }
 
-        var member = caller?.LoginId is null ? null : caller; // a program with an API key may publish this list
-        var listed = new VideoFilter(null, VideoLifecycle.VisibleNames, page.Order).ForEveryone(member is not null);
+        var visitor = Caller.VisitorOf(caller);
+        var listed = new VideoFilter(null, VideoLifecycle.VisibleNames, page.Order).FindableBy(visitor);
         var (shown, next) = page.Cut((await videos.ListAsync(listed with { OwnerId = id }, page.After, page.Asked, ct)).Videos);
-        string[] visibilities = member is null ? [OwnerFields.Public] : [OwnerFields.Public, OwnerFields.Internal];
-        var lists = after is null ? await playlists.ListAsync(id, visibilities, null, MaxPlaylists, ct) : [];
+        var lists = after is null ? await playlists.ListAsync(id, visitor.Findable(), null, MaxPlaylists, ct) : [];
         AuthorBody body = new(
             id,
             author.DisplayName,
             lists.ConvertAll(playlist => new PlaylistSummary(playlist.Id, playlist.Title)),
-            PublicPlaylistRoutes.Watchable(shown, member is null ? null : await tokens.SignAsync(member, shown, ct), request),
+            PublicPlaylistRoutes.Watchable(shown, await tokens.SignAsync(visitor, shown, ct), request),
             next
         );
         request.HttpContext.Response.Headers.CacheControl = "private, no-store";

@@ -83,20 +83,13 @@ internal static class CaptionRoutes
     }
 
     private static async Task<IResult> ListAsync(
-        string videoId,
-        Caller caller,
-        VideoStore videos,
+        ManagedVideo managed,
         CaptionStore captions,
         IOptions<TranscriptionOptions> options,
         CancellationToken ct
     )
     {
-        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
-        var tracks = (await captions.ListAsync(video.Id, ct)).ConvertAll(each => new CaptionBody(
+        var tracks = (await captions.ListAsync(managed.Video.Id, ct)).ConvertAll(each => new CaptionBody(
             each.Track.Language,
             each.Track.Label,
             $"{each.Origin}".ToLowerInvariant(),

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Videos;
-using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Playback;
 using VideoPlatform.Management.Limiting;
@@ -41,19 +40,9 @@ internal static class DownloadRoutes
             .Fails(Problems.InvalidField, Problems.Forbidden, Problems.NotReady, Problems.UnknownTrack, Problems.RangeNotSatisfiable);
     }
 
-    private static async Task<IResult> SourceAsync(
-        string videoId,
-        Caller caller,
-        VideoStore videos,
-        ObjectStore objects,
-        CancellationToken ct
-    )
+    private static async Task<IResult> SourceAsync(ManagedVideo managed, ObjectStore objects, CancellationToken ct)
     {
-        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
+        var video = managed.Video;
         if (await objects.SizeAsync(video.SourceKey, ct) is not { } bytes)
         {
             return Problems.UnknownVideo.ToResult("The video's original file is missing from the object store.");
@@ -70,7 +59,6 @@ internal static class DownloadRoutes
 
     private static async Task<IResult> Mp4Async(
         string videoId,
-        string? token,
         [Microsoft.AspNetCore.Mvc.FromQuery(Name = "max_height")] int? maxHeight,
         HttpContext context,
         Caller? caller,
@@ -91,23 +79,15 @@ internal static class DownloadRoutes
             return Problems.UnknownVideo.ToResult();
         }
 
-        PlaybackGrant? grant = null;
-        if (caller?.MayUse(video.OwnerId) != true)
+        var viewer = Caller.PrincipalOf(caller);
+        viewer = viewer.May(AccessAction.Manage, video.Resource)
+            ? viewer
+            : await access.WithTokenAsync(viewer, video.Resource, context.Request, ct);
+        if (!viewer.May(AccessAction.Download, video.Resource))
         {
-            var media = await videos.MediaOfAsync(id, video.OwnerId, ct) with
-            {
-                IsInternal = video.Fields.Visibility == OwnerFields.Internal,
-            };
-            grant = await access.FindAsync(media, token, context.Request, ct);
-            if (grant is null && OwnerFields.NeedsToken(video.Fields.Visibility) && !(media.IsInternal && caller is not null))
-            {
-                return Problems.UnknownVideo.ToResult();
-            }
-
-            if (!video.Fields.AllowsDownload && grant is not { MayDownload: true })
-            {
-                return Problems.Forbidden.ToResult("The video's owner does not allow downloads.");
-            }
+            return viewer.May(AccessAction.Watch, video.Resource)
+                ? Problems.Forbidden.ToResult("The video's owner does not allow downloads.")
+                : Problems.UnknownVideo.ToResult();
         }
 
         if (await videos.PublishedAsync(id, ct) is not { State: VideoState.Ready, Catalogue: { } json })
@@ -117,7 +97,7 @@ internal static class DownloadRoutes
 
         var catalogue = JsonSerializer.Deserialize(json, MediaJson.Default.Catalogue)!;
         var best = catalogue.Video.FirstOrDefault(each =>
-            grant?.Allows(each.Width, each.Height) != false && Math.Min(each.Width, each.Height) <= (maxHeight ?? int.MaxValue)
+            viewer.Grant?.Allows(each.Width, each.Height) != false && Math.Min(each.Width, each.Height) <= (maxHeight ?? int.MaxValue)
         );
         Track[] tracks = best is null ? [.. catalogue.Audio] : [best, .. catalogue.Audio];
         if (tracks.Length == 0)

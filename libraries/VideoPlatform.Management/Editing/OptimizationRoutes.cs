@@ -53,32 +53,18 @@ internal sealed class OptimizationRoutes(OptimizationStore store, JobStore jobs)
             .Fails(Problems.NotReady, Problems.EditConflict);
     }
 
-    private static async Task<IResult> GetAsync(
-        string videoId,
-        Caller caller,
-        VideoStore videos,
-        OptimizationRoutes routes,
-        CancellationToken ct
-    ) =>
-        await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video
-            ? await routes.DescribeAsync(video.Id, Status200OK, ct)
-            : Problems.UnknownVideo.ToResult();
+    private static async Task<IResult> GetAsync(ManagedVideo managed, OptimizationRoutes routes, CancellationToken ct) =>
+        await routes.DescribeAsync(managed.Video.Id, Status200OK, ct);
 
     private static async Task<IResult> RequestAsync(
-        string videoId,
+        ManagedVideo managed,
         OptimizationRequest? request,
-        Caller caller,
-        VideoStore videos,
         OptimizationJobs optimizations,
         OptimizationRoutes routes,
         CancellationToken ct
     )
     {
-        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
+        var video = managed.Video;
         var outcome = await optimizations.RequestAsync(video.Id, request?.NormalizeLoudness, ct);
         return outcome == EditOutcome.Busy
             ? Problems.EditConflict.ToResult("An edit is unfinished or has failed. Wait for its version, or remove it.")

@@ -36,16 +36,10 @@ internal static class PosterRoutes
             .Returns(204, "The chosen poster is removed.");
     }
 
-    private static async Task<IResult> GetAsync(
-        string videoId,
-        Caller caller,
-        VideoStore videos,
-        PosterMaker maker,
-        CancellationToken ct
-    ) =>
-        await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video ? Problems.UnknownVideo.ToResult()
-        : await maker.CurrentAsync(video, ct) is { } jpeg ? Results.Bytes(jpeg, "image/jpeg")
-        : Problems.UnknownRoute.ToResult("The video has no poster.");
+    private static async Task<IResult> GetAsync(ManagedVideo managed, PosterMaker maker, CancellationToken ct) =>
+        await maker.CurrentAsync(managed.Video, ct) is { } jpeg
+            ? Results.Bytes(jpeg, "image/jpeg")
+            : Problems.UnknownRoute.ToResult("The video has no poster.");
 
     private static Task<IResult> PutImageAsync(
         string videoId,
@@ -66,15 +60,8 @@ internal static class PosterRoutes
         CancellationToken ct
     ) => ChangeAsync(videoId, request, caller, videos, maker.Requests, id => maker.FromFrameAsync(id, body.Time, ct), ct);
 
-    private static async Task<IResult> ResetAsync(
-        string videoId,
-        Caller caller,
-        VideoStore videos,
-        PosterStore posters,
-        CancellationToken ct
-    ) =>
-        await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video
-        && await posters.ResetAsync(video.Id, ct) != TransitionOutcome.Missing
+    private static async Task<IResult> ResetAsync(ManagedVideo managed, PosterStore posters, CancellationToken ct) =>
+        await posters.ResetAsync(managed.Video.Id, ct) != TransitionOutcome.Missing
             ? TypedResults.NoContent()
             : Problems.UnknownVideo.ToResult();
 

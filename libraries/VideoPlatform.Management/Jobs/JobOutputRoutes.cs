@@ -49,7 +49,7 @@ internal static class JobOutputRoutes
         if (
             !Guid.TryParseExact(jobId, "D", out var id)
             || await jobs.FindAsync(id, ct) is not { } job
-            || !(caller?.MayUse(job.OwnerId) == true || await IsAllowedAsync(job, token, context.Request, videos, access, ct))
+            || !(caller?.MayUse(job.OwnerId) == true || await IsAllowedAsync(job, context.Request, videos, access, ct))
         )
         {
             return Problems.UnknownJob.ToResult();
@@ -76,15 +76,14 @@ internal static class JobOutputRoutes
 
     private static async Task<bool> IsAllowedAsync(
         JobDetails job,
-        string? token,
         HttpRequest request,
         VideoStore videos,
         PlaybackAccess access,
         CancellationToken ct
     ) =>
-        token is not null
-        && await videos.MediaOfAsync(job.VideoId, job.OwnerId, ct) is var media
-        && await access.FindAsync(media, token, request, ct) is { MayDownload: true } grant
+        await videos.FindAsync(job.VideoId, ct) is { Resource: var video }
+        && await access.WithTokenAsync(Principal.Anonymous, video, request, ct) is var viewer
+        && viewer.May(AccessAction.DownloadOutput, video)
         && JobBody.OutputOf(job) is { } output
-        && grant.Allows(output.Width, output.Height);
+        && viewer.Grant?.Allows(output.Width, output.Height) != false;
 }

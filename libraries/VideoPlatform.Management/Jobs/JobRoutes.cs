@@ -87,21 +87,16 @@ internal static class JobRoutes
         Guid.TryParseExact(jobId, "D", out var id) && await jobs.FindAsync(id, ct) is { } job && caller.MayUse(job.OwnerId) ? job : null;
 
     private static async Task<IResult> CreateAsync(
-        string videoId,
+        ManagedVideo managed,
         Caller caller,
         HttpRequest http,
         TranscodeRequest? request,
-        VideoStore videos,
         JobStore jobs,
         WorkerRegistry workers,
         CancellationToken ct
     )
     {
-        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
+        var video = managed.Video;
         if (TranscodeValidation.Read(request, await workers.EncodersAsync(ct), out var valid) is { } refusal)
         {
             return refusal;

@@ -68,7 +68,7 @@ internal static class ModerationRoutes
     private static async Task<IResult> GetTakedownAsync(string videoId, Caller caller, VideoStore videos, CancellationToken ct) =>
         Guid.TryParseExact(videoId, "D", out var id)
         && await videos.FindTakenDownAsync(id, ct) is { Takedown: { } takedown } video
-        && caller.MayUse(video.OwnerId)
+        && caller.MayManage(video.Resource)
             ? PlainJson.Answer(takedown, ModerationJson.Default.Takedown)
             : Problems.UnknownVideo.ToResult();
 

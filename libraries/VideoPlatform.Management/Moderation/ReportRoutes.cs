@@ -40,7 +40,6 @@ internal static class ReportRoutes
 
     private static async Task<IResult> ReportAsync(
         string videoId,
-        string? token,
         ReasonRequest request,
         HttpRequest http,
         Caller? caller,
@@ -55,7 +54,7 @@ internal static class ReportRoutes
             return Problems.Unauthorized.ToResult();
         }
 
-        if (await videos.FindAsync(videoId, token, caller, http, ct) is not var (video, _))
+        if (await videos.FindAsync(videoId, caller, http, ct) is not var (video, _))
         {
             return Problems.UnknownVideo.ToResult();
         }

@@ -115,21 +115,15 @@ internal static class PlaybackRoutes
     }
 
     private static async Task<IResult> IssueAsync(
-        string videoId,
-        Caller caller,
+        ManagedVideo managed,
         HttpRequest http,
         PlaybackTokenRequest? request,
-        VideoStore videos,
         PlaybackSigner signer,
         TimeProvider time,
         CancellationToken ct
     )
     {
-        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
+        var video = managed.Video;
         if (video.OwnerId is not { } ownerId)
         {
             return Problems.Forbidden.ToResult("The video belongs to no account, and only the owner's keys can sign tokens.");
@@ -155,10 +149,7 @@ internal static class PlaybackRoutes
         CancellationToken ct
     )
     {
-        return
-            ChannelIds.IsChannelOrStream(streamId)
-            && await audience.OwnerOfAsync(streamId, ct) is { } ownerId
-            && (caller.IsAdmin || caller.UserId == ownerId)
+        return ChannelIds.IsChannelOrStream(streamId) && await audience.OwnerOfAsync(streamId, ct) is { } ownerId && caller.MayUse(ownerId)
             ? await SignAsync(ownerId, streamId, request, signer, time, Respond, ct)
             : Problems.UnknownStream.ToResult();
 

@@ -7,7 +7,9 @@ namespace VideoPlatform.Management.Playlists;
 internal sealed record OwnPlaylists(Caller Caller, HttpRequest Request, PlaylistStore Store, ListTokens Tokens)
 {
     public async Task<VideoPlaylist?> FindAsync(string playlistId, CancellationToken ct) =>
-        Guid.TryParseExact(playlistId, "D", out var id) && await Store.FindAsync(id, ct) is { } playlist && Caller.MayUse(playlist.OwnerId)
+        Guid.TryParseExact(playlistId, "D", out var id)
+        && await Store.FindAsync(id, ct) is { } playlist
+        && Caller.MayManage(playlist.Resource)
             ? playlist
             : null;
 
@@ -19,7 +21,7 @@ internal sealed record OwnPlaylists(Caller Caller, HttpRequest Request, Playlist
         }
 
         var videos = await Store.VideosAsync(playlist, ct);
-        var queries = await Tokens.SignAsync(Caller, videos, ct);
+        var queries = await Tokens.SignAsync(Caller.PrincipalOf(Caller), videos, ct);
         var bodies = videos.ConvertAll(video => VideoBody.Of(video, Request, queries.GetValueOrDefault(video.Id, "")));
         Request.HttpContext.Response.Headers.CacheControl = "private, no-store";
         return PlainJson.Answer(PlaylistBody.Of(playlist, Request, bodies), PlaylistJson.Default.PlaylistBody, statusCode: status);

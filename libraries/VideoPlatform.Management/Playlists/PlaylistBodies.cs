@@ -48,7 +48,7 @@ public sealed record PlaylistBody(
             playlist.Id,
             playlist.Title,
             playlist.Description,
-            playlist.Visibility,
+            playlist.Visibility.Name(),
             playlist.VisibleIds,
             $"{VideoAddresses.OriginOf(request)}/playlists/{playlist.Id}",
             $"{VideoAddresses.OriginOf(request)}/embed/playlists/{playlist.Id}",

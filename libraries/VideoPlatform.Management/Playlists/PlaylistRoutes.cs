@@ -117,7 +117,7 @@ internal static class PlaylistRoutes
         var detail =
             body.Title is not null && !VideoPatch.IsTitle(body.Title) ? VideoPatch.TitleRule
             : body.Description is not null && !VideoPatch.IsDescription(body.Description) ? VideoPatch.DescriptionRule
-            : body.Visibility is not null && !VideoPatch.Visibilities.Contains(body.Visibility) ? VideoPatch.VisibilityRule
+            : body.Visibility is not null && VisibilityNames.Find(body.Visibility) is null ? VideoPatch.VisibilityRule
             : body.VideoIds is not null && IdsOf(body.VideoIds) is null ? _idsRule
             : null;
         return detail is null ? null : Problems.InvalidField.ToResult(detail);
@@ -128,7 +128,7 @@ internal static class PlaylistRoutes
         {
             Title = body.Title ?? old.Title,
             Description = body.Description ?? old.Description,
-            Visibility = body.Visibility ?? old.Visibility,
+            Visibility = VisibilityNames.Find(body.Visibility) ?? old.Visibility,
             VideoIds = IdsOf(body.VideoIds) ?? old.VideoIds,
         };
 

@@ -1,6 +1,5 @@
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Playlists;
 using VideoPlatform.Management.Videos;
 
@@ -23,13 +22,13 @@ internal static class PublicPlaylistRoutes
     /// <param name="queries">The ends of the addresses, <c>?token=...</c>.</param>
     public static IReadOnlyList<PublicVideoBody> Watchable(
         IEnumerable<VideoDetails> videos,
-        IReadOnlyDictionary<Guid, string>? queries,
+        IReadOnlyDictionary<Guid, string> queries,
         HttpRequest request
     ) =>
         [
             .. from video in videos
-            let query = queries?.GetValueOrDefault(video.Id)
-            where video.State != VideoState.Failed && (query is not null || !OwnerFields.NeedsToken(video.Fields.Visibility))
+            let query = queries.GetValueOrDefault(video.Id)
+            where video.State != VideoState.Failed && (query is not null || Principal.Anonymous.May(AccessAction.Watch, video.Resource))
             select PublicVideoBody.Of(VideoBody.Of(video, request, query ?? "")),
         ];
 
@@ -43,11 +42,11 @@ internal static class PublicPlaylistRoutes
         CancellationToken ct
     )
     {
-        var member = caller?.LoginId is null ? null : caller; // a program with an API key may publish this list
+        var visitor = Caller.VisitorOf(caller);
         if (
             !Guid.TryParseExact(playlistId, "D", out var id)
             || await playlists.FindAsync(id, ct) is not { } playlist
-            || !Admits(playlist, member)
+            || !visitor.May(AccessAction.Watch, playlist.Resource)
         )
         {
             return Problems.UnknownPlaylist.ToResult();
@@ -59,18 +58,10 @@ internal static class PublicPlaylistRoutes
             playlist.Title,
             playlist.Description,
             await authors.FindAsync(playlist.OwnerId, ct),
-            Watchable(videos, member is null ? null : await tokens.SignAsync(member, videos, ct), request),
-            member?.MayUse(playlist.OwnerId) == true ? true : null
+            Watchable(videos, await tokens.SignAsync(visitor, videos, ct), request),
+            visitor.May(AccessAction.Manage, playlist.Resource) ? true : null
         );
         request.HttpContext.Response.Headers.CacheControl = "private, no-store";
         return PlainJson.Answer(body, PlaylistJson.Default.PublicPlaylistBody);
     }
-
-    private static bool Admits(VideoPlaylist playlist, Caller? member) =>
-        playlist.Visibility switch
-        {
-            OwnerFields.Public or OwnerFields.Unlisted => true,
-            OwnerFields.Internal => member is not null,
-            _ => member?.MayUse(playlist.OwnerId) == true,
-        };
 }

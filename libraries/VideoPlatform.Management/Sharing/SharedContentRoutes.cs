@@ -1,5 +1,4 @@
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Playback;
 using Lifecycle.Store.Playlists;
@@ -74,7 +73,7 @@ internal static class SharedContentRoutes
         var expires = Math.Min((time.GetUtcNow() + _tokenLife).ToUnixTimeSeconds(), link.ExpiresAt.ToUnixTimeSeconds());
         using var key = await keys.SigningKeyOfAsync(link, ct);
         var queries = videos
-            .Where(each => OwnerFields.NeedsToken(each.Fields.Visibility))
+            .Where(each => each.Fields.Visibility.NeedsToken())
             .ToDictionary(each => each.Id, each => $"?token={PlaybackToken.Sign(new($"{each.Id}", expires), link.Id, key)}");
         SharedBody body = new(
             playlist is null

@@ -54,34 +54,22 @@ internal static class ChapterRoutes
             .Returns(204, "The custom chapters were removed.");
     }
 
-    private static async Task<IResult> GetAsync(
-        string videoId,
-        Caller caller,
-        HttpRequest http,
-        VideoStore videos,
-        ChapterReader reader,
-        CancellationToken ct
-    ) =>
-        await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video
-            ? PlainJson.Answer(await reader.ReadAsync(video, VideoBody.Of(video, http).Duration, ct), ChapterJson.Default.ChaptersBody)
-            : Problems.UnknownVideo.ToResult();
+    private static async Task<IResult> GetAsync(ManagedVideo managed, HttpRequest http, ChapterReader reader, CancellationToken ct) =>
+        PlainJson.Answer(
+            await reader.ReadAsync(managed.Video, VideoBody.Of(managed.Video, http).Duration, ct),
+            ChapterJson.Default.ChaptersBody
+        );
 
     private static async Task<IResult> SetAsync(
-        string videoId,
+        ManagedVideo managed,
         ChaptersRequest request,
-        Caller caller,
         HttpRequest http,
-        VideoStore videos,
         ChapterStore store,
         ChapterReader reader,
         CancellationToken ct
     )
     {
-        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
+        var video = managed.Video;
         var duration = VideoBody.Of(video, http).Duration;
         if (Read(request, duration > 0 ? duration.Value : MaxSeconds, out var chapters) is { } refusal)
         {
@@ -93,16 +81,8 @@ internal static class ChapterRoutes
             : Problems.UnknownVideo.ToResult();
     }
 
-    private static async Task<IResult> ResetAsync(
-        string videoId,
-        Caller caller,
-        VideoStore videos,
-        ChapterStore store,
-        CancellationToken ct
-    ) =>
-        await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video && await store.SetAsync(video.Id, null, ct)
-            ? TypedResults.NoContent()
-            : Problems.UnknownVideo.ToResult();
+    private static async Task<IResult> ResetAsync(ManagedVideo managed, ChapterStore store, CancellationToken ct) =>
+        await store.SetAsync(managed.Video.Id, null, ct) ? TypedResults.NoContent() : Problems.UnknownVideo.ToResult();
 
     /// <returns>Why the request is refused, or <see langword="null"/>.</returns>
     private static string? Read(ChaptersRequest request, double duration, out List<VideoChapter> chapters)

@@ -67,14 +67,13 @@ internal static class DeletionRoutes
 
     /// <summary>Answers 204 once the deletion is durable. Replicas and caches drop the video within 60 s.</summary>
     private static async Task<IResult> DeleteAsync(
-        string videoId,
+        ManagedVideo managed,
         Caller caller,
         VideoStore videos,
         IOptions<VideoOptions> options,
         CancellationToken ct
     ) =>
-        await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video
-        && TimeSpan.FromHours(options.Value.UndoHours) is var undo
+        (managed.Video, TimeSpan.FromHours(options.Value.UndoHours)) is var (video, undo)
         && (
             video.OwnerId is null || video.OwnerId == caller.UserId
                 ? await videos.DeleteAsync(video.Id, undo, ct) == TransitionOutcome.Moved
@@ -95,7 +94,7 @@ internal static class DeletionRoutes
         if (
             Guid.TryParseExact(videoId, "D", out var id)
             && await videos.FindRestorableAsync(id, ct) is { } deleted
-            && caller.MayUse(deleted.OwnerId)
+            && caller.MayManage(deleted.Resource)
         )
         {
             await videos.RestoreAsync(id, caller.IsAdmin, ct);
@@ -104,7 +103,7 @@ internal static class DeletionRoutes
         if (
             !caller.IsAdmin
             && await videos.FindTakenDownAsync(id, ct) is { Takedown: { } takedown } removed
-            && caller.MayUse(removed.OwnerId)
+            && caller.MayManage(removed.Resource)
         )
         {
             return Problems.TakenDown.ToResult($"Only an admin can restore this video. It was taken down: {takedown.Reason}");

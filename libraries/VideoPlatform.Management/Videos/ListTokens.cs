@@ -1,4 +1,3 @@
-using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Playback;
 
 namespace VideoPlatform.Management.Videos;
@@ -12,7 +11,7 @@ internal sealed class ListTokens(PlaybackSigner signer, TimeProvider time)
     private static readonly TimeSpan _life = TimeSpan.FromHours(4);
 
     /// <returns>The ends of the addresses, <c>?token=...</c>, of the videos that need one.</returns>
-    public async Task<IReadOnlyDictionary<Guid, string>> SignAsync(Caller caller, IEnumerable<VideoDetails> videos, CancellationToken ct)
+    public async Task<IReadOnlyDictionary<Guid, string>> SignAsync(Principal caller, IEnumerable<VideoDetails> videos, CancellationToken ct)
     {
         var expires = (time.GetUtcNow() + _life).ToUnixTimeSeconds();
         Dictionary<Guid, string> queries = [];
@@ -32,8 +31,10 @@ internal sealed class ListTokens(PlaybackSigner signer, TimeProvider time)
 
         return queries;
 
+        // An admin asks for the token of another account's video explicitly.
         bool GetsToken(VideoDetails video) =>
-            video is { OwnerId: not null, Fields.Visibility: OwnerFields.Internal }
-            || (video.OwnerId == caller.UserId && video.Fields.Visibility == OwnerFields.Private);
+            video.OwnerId is not null
+            && video.Fields.Visibility.NeedsToken()
+            && (caller with { IsAdmin = false }).May(AccessAction.Watch, video.Resource);
     }
 }

@@ -71,7 +71,7 @@ public sealed record PublicVideoBody(
         };
 
     /// <summary>Returns another account's video for a list of the caller's. It is made of public fields alone.</summary>
-    internal VideoBody ToListed(string visibility) =>
+    internal VideoBody ToListed(Visibility visibility) =>
         new(Id, null, null, Duration, Width, Height, null, null, Status, null, null, CreatedAt, ReadyAt ?? CreatedAt, null)
         {
             Title = Title,
@@ -79,7 +79,7 @@ public sealed record PublicVideoBody(
             Tags = Tags,
             Language = Language,
             Metadata = [],
-            Visibility = visibility,
+            Visibility = visibility.Name(),
             ReadyAt = ReadyAt,
             Playback = Playback,
             Poster = Poster,
@@ -144,12 +144,11 @@ internal static class PublicVideoRoutes
             return invalid;
         }
 
-        // A program with an API key may publish this list.
-        var member = caller?.LoginId is null ? null : caller;
-        var (shown, next) = page.Cut((await videos.ListAsync(filter.ForEveryone(member is not null), page.After, page.Asked, ct)).Videos);
+        var visitor = Caller.VisitorOf(caller);
+        var (shown, next) = page.Cut((await videos.ListAsync(filter.FindableBy(visitor), page.After, page.Asked, ct)).Videos);
         var momentsOf = await MomentBody.FindAsync(spoken, shown, filter.Search, request, ct);
-        var queries = member is null ? null : await tokens.SignAsync(member, shown, ct);
-        if (member is not null)
+        var queries = await tokens.SignAsync(visitor, shown, ct);
+        if (visitor.IsSignedIn)
         {
             request.HttpContext.Response.Headers.CacheControl = "private, no-store";
         }
@@ -158,7 +157,7 @@ internal static class PublicVideoRoutes
             new PublicVideosBody(
                 [
                     .. shown.Select(video =>
-                        PublicVideoBody.Of(VideoBody.Of(video, request, queries?.GetValueOrDefault(video.Id) ?? "")) with
+                        PublicVideoBody.Of(VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, ""))) with
                         {
                             Moments = momentsOf(video.Id),
                         }
@@ -172,7 +171,6 @@ internal static class PublicVideoRoutes
 
     private static async Task<IResult> GetAsync(
         string videoId,
-        string? token,
         HttpRequest request,
         Caller? caller,
         WatchableVideos videos,
@@ -181,7 +179,7 @@ internal static class PublicVideoRoutes
         CancellationToken ct
     )
     {
-        if (await videos.FindAsync(videoId, token, caller, request, ct) is not var (video, query))
+        if (await videos.FindAsync(videoId, caller, request, ct) is not var (video, query))
         {
             return Problems.UnknownVideo.ToResult();
         }

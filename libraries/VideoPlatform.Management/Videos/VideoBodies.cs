@@ -142,7 +142,7 @@ public sealed record VideoBody(
             Tags = video.Fields.Tags,
             Language = video.Fields.Language,
             Metadata = JsonNode.Parse(video.Fields.Metadata)!.AsObject(),
-            Visibility = video.Fields.Visibility,
+            Visibility = video.Fields.Visibility.Name(),
             AllowDownload = video.Fields.AllowsDownload,
             ReadyAt = video.Served?.ReadyAt,
             Version = video is { Served: not null, Version: > 1 } ? video.Version : null,

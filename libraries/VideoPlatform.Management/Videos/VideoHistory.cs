@@ -11,17 +11,15 @@ public sealed record VideoHistoryBody(IReadOnlyList<VideoTransitionBody> Transit
 
 internal static class VideoHistory
 {
-    public static async Task<IResult> GetAsync(string videoId, Caller caller, VideoStore videos, CancellationToken ct) =>
-        await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video
-            ? PlainJson.Answer(
-                new VideoHistoryBody([
-                    .. (await videos.ChangesAfterAsync(video.Id, 0, ct)).Select(change => new VideoTransitionBody(
-                        VideoLifecycle.StatusOf(change.State),
-                        change.At,
-                        change.FailureReason
-                    )),
-                ]),
-                VideoJson.Default.VideoHistoryBody
-            )
-            : Problems.UnknownVideo.ToResult();
+    public static async Task<IResult> GetAsync(ManagedVideo managed, VideoStore videos, CancellationToken ct) =>
+        PlainJson.Answer(
+            new VideoHistoryBody([
+                .. (await videos.ChangesAfterAsync(managed.Video.Id, 0, ct)).Select(change => new VideoTransitionBody(
+                    VideoLifecycle.StatusOf(change.State),
+                    change.At,
+                    change.FailureReason
+                )),
+            ]),
+            VideoJson.Default.VideoHistoryBody
+        );
 }

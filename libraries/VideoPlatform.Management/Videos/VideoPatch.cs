@@ -46,9 +46,6 @@ public static partial class VideoPatch
 
     public static string TagRule { get; } = $"There can be up to {MaxTags} tags of 1 to {MaxTagChars} characters.";
 
-    /// <summary>The widest first.</summary>
-    public static IReadOnlyList<string> Visibilities { get; } = ["public", "unlisted", "internal", "private"];
-
     /// <returns>The problem with the patch, or <see langword="null"/> if it was applied.</returns>
     public static ProblemResult? Apply(JsonElement patch, OwnerFields current, out OwnerFields changed)
     {
@@ -123,7 +120,7 @@ public static partial class VideoPatch
                 return IsStorable(merged) ? fields with { Metadata = merged } : null;
             case "visibility":
                 rule = VisibilityRule;
-                return text is not null && Visibilities.Contains(text) ? fields with { Visibility = text } : null;
+                return VisibilityNames.Find(text) is { } visibility ? fields with { Visibility = visibility } : null;
             case "allow_download":
                 rule = "allow_download must be true or false.";
                 return isNull || value.ValueKind is JsonValueKind.True or JsonValueKind.False

@@ -61,7 +61,7 @@ internal static class VideoRoutes
                     + "Both ignore `sort` and all filters but `owner`.",
                 ["pending", "processing", "ready", "failed", DeletionRoutes.Deleted, DeletionRoutes.TakenDown]
             )
-            .Query("visibility", "Only videos with this visibility.", [.. VideoPatch.Visibilities])
+            .Query("visibility", "Only videos with this visibility.", [.. VisibilityNames.All])
             .Reads(Tag)
             .Query<DateTimeOffset>("created_after", "Only videos that are newer.")
             .Query<DateTimeOffset>("created_before", "Only videos that are older.")
@@ -192,17 +192,17 @@ internal static class VideoRoutes
         var hasPublic = string.IsNullOrEmpty(scope)
             ? caller is { IsAdmin: false, LoginId: not null }
                 && string.IsNullOrEmpty(status)
-                && filter is { Search: not null, Visibility: null, Order: not VideoOrder.Updated }
+                && filter is { Search: not null, Visibilities: [], Order: not VideoOrder.Updated }
             : scope == OwnAndPublic;
         var found = await (
             hasPublic
-                ? videos.ListWithPublicAsync(filter, caller.LoginId is not null, page.After, page.Asked, ct)
+                ? videos.ListWithPublicAsync(filter, Caller.PrincipalOf(caller), page.After, page.Asked, ct)
                 : videos.ListAsync(filter, page.After, page.Asked, ct)
         );
         var (shown, next) = page.Cut(found.Videos);
         var ownerOf = await names.ReadAsync(caller.IsAdmin ? shown.Select(video => video.OwnerId) : [], ct);
         var momentsOf = await MomentBody.FindAsync(spoken, shown, filter.Search, request, ct);
-        var queries = await tokens.SignAsync(caller, shown, ct);
+        var queries = await tokens.SignAsync(Caller.PrincipalOf(caller), shown, ct);
         request.HttpContext.Response.Headers.CacheControl = "no-store"; // because of the tokens
         return PlainJson.Answer(
             new VideosBody(
@@ -235,32 +235,20 @@ internal static class VideoRoutes
         );
     }
 
-    private static async Task<IResult> GetAsync(
-        string videoId,
-        HttpRequest request,
-        Caller caller,
-        VideoStore videos,
-        CancellationToken ct
-    ) => await FindAsync(videoId, caller, videos, ct) is { } video ? TaggedVideo.Of(video, request) : Problems.UnknownVideo.ToResult();
+    private static IResult GetAsync(ManagedVideo managed, HttpRequest request) => TaggedVideo.Of(managed.Video, request);
 
     /// <summary>Applies a merge patch. With If-Match, only to the version of the video that the client has seen.</summary>
     private static async Task<IResult> ChangeAsync(
-        string videoId,
+        ManagedVideo managed,
         JsonElement patch,
         HttpRequest request,
-        Caller caller,
         VideoStore videos,
         CancellationToken ct
     )
     {
-        if (await FindAsync(videoId, caller, videos, ct) is not { } video)
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
         ProblemResult? refusal = null;
         var changed = await videos.ChangeAsync(
-            video.Id,
+            managed.Video.Id,
             current =>
             {
                 if (Preconditions.Evaluate(request.Headers, TaggedVideo.Of(current, request).ETag) == Status412PreconditionFailed)
@@ -278,9 +266,9 @@ internal static class VideoRoutes
     }
 
     /// <summary>Returns the checks that the served version passed.</summary>
-    private static async Task<IResult> ConformanceAsync(string videoId, Caller caller, VideoStore videos, CancellationToken ct)
+    private static async Task<IResult> ConformanceAsync(ManagedVideo managed, VideoStore videos, CancellationToken ct)
     {
-        if (await FindAsync(videoId, caller, videos, ct) is not { } video || await videos.PublishedAsync(video.Id, ct) is not { } published)
+        if (await videos.PublishedAsync(managed.Video.Id, ct) is not { } published)
         {
             return Problems.UnknownVideo.ToResult();
         }
@@ -292,19 +280,14 @@ internal static class VideoRoutes
 
     /// <summary>Requests a copy on the chunk store's nodes. The video's <c>edge</c> shows its state.</summary>
     private static async Task<IResult> AskForEdgeAsync(
-        string videoId,
+        ManagedVideo managed,
         HttpRequest request,
-        Caller caller,
         VideoStore videos,
         EdgeCopies copies,
         CancellationToken ct
     )
     {
-        if (await FindAsync(videoId, caller, videos, ct) is not { } video)
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
+        var video = managed.Video;
         return await copies.SetAsync(video.Id, isWanted: true, ct) switch
         {
             TransitionOutcome.Moved when await videos.FindAsync(video.Id, ct) is { } changed => PlainJson.Answer(
@@ -319,21 +302,14 @@ internal static class VideoRoutes
     }
 
     /// <summary>Removes the copy from the nodes, and keeps popularity from creating a new one. Reads from it stop within seconds.</summary>
-    private static async Task<IResult> RefuseEdgeAsync(
-        string videoId,
-        Caller caller,
-        VideoStore videos,
-        EdgeCopies copies,
-        CancellationToken ct
-    ) =>
-        await FindAsync(videoId, caller, videos, ct) is { } video
-        && await copies.SetAsync(video.Id, isWanted: false, ct) == TransitionOutcome.Moved
+    private static async Task<IResult> RefuseEdgeAsync(ManagedVideo managed, EdgeCopies copies, CancellationToken ct) =>
+        await copies.SetAsync(managed.Video.Id, isWanted: false, ct) == TransitionOutcome.Moved
             ? TypedResults.NoContent()
             : Problems.UnknownVideo.ToResult();
 
     /// <returns>The video, or <see langword="null"/> if the caller has no access to it.</returns>
     internal static async Task<VideoDetails?> FindAsync(string videoId, Caller caller, VideoStore videos, CancellationToken ct) =>
-        Guid.TryParseExact(videoId, "D", out var id) && await videos.FindAsync(id, ct) is { } video && caller.MayUse(video.OwnerId)
+        Guid.TryParseExact(videoId, "D", out var id) && await videos.FindAsync(id, ct) is { } video && caller.MayManage(video.Resource)
             ? video
             : null;
 }

@@ -28,7 +28,7 @@ internal static partial class VideoSearch
             return Problems.InvalidField.ToResult($"q can have at most {MaxQueryChars} characters.");
         }
 
-        if (!string.IsNullOrEmpty(visibility) && !VideoPatch.Visibilities.Contains(visibility))
+        if (!string.IsNullOrEmpty(visibility) && VisibilityNames.Find(visibility) is null)
         {
             return Problems.InvalidField.ToResult(VideoPatch.VisibilityRule);
         }
@@ -55,7 +55,7 @@ internal static partial class VideoSearch
         {
             States = search is { Text: "" } ? [] : all.States, // punctuation alone matches nothing
             Search = search,
-            Visibility = string.IsNullOrEmpty(visibility) ? null : visibility,
+            Visibilities = VisibilityNames.Find(visibility) is { } only ? [only] : [],
             Tags = known,
             CreatedAfter = after,
             CreatedBefore = before,

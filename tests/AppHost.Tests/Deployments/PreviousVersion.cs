@@ -14,8 +14,8 @@ internal sealed class PreviousVersion : IDisposable
     /// <summary>The environment variable with the commit or tag to upgrade from. The default is the last tag.</summary>
     private const string Variable = "UPGRADE_FROM";
 
-    /// <summary>Used until there is a tag: the last release.</summary>
-    private const string BeforeFirstTag = "09ba5978310455213e9e7ef4810e78069f9b275c";
+    /// <summary>Used until there is a tag. No release before it can run beside this version.</summary>
+    private const string BeforeFirstTag = "HEAD";
 
     private const string Backup = "VideoPlatform.Backup";
 
@@ -25,11 +25,17 @@ internal sealed class PreviousVersion : IDisposable
     private PreviousVersion(string folder) =>
         (_folder, _lock) = (folder, new($"{folder}.lock", FileMode.Create, FileAccess.Write, FileShare.None));
 
-    /// <summary>PATH without conda's environments: old versions need the distribution's servers, and its ffmpeg 5.1.</summary>
-    public static (string Name, string Value) SystemPath =>
+    /// <summary>Its PATH. Versions without pinned programs need the distribution's servers, and its ffmpeg 5.1.</summary>
+    public (string Name, string Value) Programs =>
         (
             "PATH",
-            string.Join(':', Environment.GetEnvironmentVariable("PATH")!.Split(':').Where(bin => !Directory.Exists($"{bin}/../conda-meta")))
+            string.Join(
+                ':',
+                Environment
+                    .GetEnvironmentVariable("PATH")!
+                    .Split(':')
+                    .Where(bin => Directory.Exists($"{_folder}/scripts/programs") || !Directory.Exists($"{bin}/../conda-meta"))
+            )
         );
 
     /// <summary>Whether the version has its own orchestrator instead of Aspire's, as 3dc216e does.</summary>
@@ -115,6 +121,11 @@ internal sealed class PreviousVersion : IDisposable
             }
 
             await File.WriteAllTextAsync(mark, "", Ct);
+        }
+
+        if (Directory.Exists($"{_folder}/scripts/programs"))
+        {
+            await RunAsync(_folder, "scripts/setup"); // links the programs that it has pinned
         }
 
         foreach (var kept in Directory.GetFiles($"{_folder}/artifacts/bin", $"*{KeptEnding}", SearchOption.AllDirectories))

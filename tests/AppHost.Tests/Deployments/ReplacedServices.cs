@@ -14,18 +14,33 @@ internal sealed class ReplacedServices(PreviousVersion previous, string state, I
 
     private readonly HttpClient _http = new();
 
-    /// <summary>Restarts a service as this build's program, and waits until it is ready.</summary>
-    public Task UpgradeAsync(string project, string resource) =>
-        ReplaceAsync(project, resource, Path.ChangeExtension(Repository.ProgramOf(project), null));
+    /// <summary>Restarts services together as this build's programs, and waits until they are ready.</summary>
+    public Task UpgradeAsync(params (string Project, string Resource)[] services) =>
+        ReplaceAsync(services, project => Path.ChangeExtension(Repository.ProgramOf(project), null));
 
-    /// <summary>Restarts an upgraded service as the previous version's program.</summary>
-    public Task DowngradeAsync(string project, string resource) => ReplaceAsync(project, resource, KeptProgramOf(project));
+    /// <summary>Restarts upgraded services as the previous version's programs.</summary>
+    public Task DowngradeAsync(params (string Project, string Resource)[] services) => ReplaceAsync(services, KeptProgramOf);
 
     public void Dispose() => _http.Dispose();
 
     private string KeptProgramOf(string project) => previous.ProgramOf(project) + PreviousVersion.KeptEnding;
 
-    private async Task ReplaceAsync(string project, string resource, string program)
+    private async Task ReplaceAsync((string Project, string Resource)[] services, Func<string, string> programOf)
+    {
+        foreach (var (project, resource) in services)
+        {
+            await StopAsync(project, resource, programOf(project));
+        }
+
+        foreach (var (project, resource) in services)
+        {
+            var program = programOf(project);
+            await Poll.UntilAsync(() => Find(project, resource), now => now.Program == program, _readyWithin, $"{resource} as {program}");
+            await Poll.UntilAsync(() => IsReadyAsync(resource), _readyWithin, $"a ready {resource}");
+        }
+    }
+
+    private async Task StopAsync(string project, string resource, string program)
     {
         var executable = previous.ProgramOf(project);
         if (!File.Exists(KeptProgramOf(project)))
@@ -41,8 +56,6 @@ internal sealed class ReplacedServices(PreviousVersion previous, string state, I
         var pid = Find(project, resource).Pid;
         Assert.NotEqual(0, pid);
         await Signals.SendAsync("TERM", pid);
-        await Poll.UntilAsync(() => Find(project, resource), now => now.Program == program, _readyWithin, $"{resource} as {program}");
-        await Poll.UntilAsync(() => IsReadyAsync(resource), _readyWithin, $"a ready {resource}");
     }
 
     /// <summary>Finds a service's process. Its children, such as ffmpeg, have its environment, but other programs.</summary>

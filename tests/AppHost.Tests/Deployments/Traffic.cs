@@ -24,7 +24,6 @@ internal sealed class Traffic : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly ConcurrentQueue<Guid> _acknowledged = new();
     private readonly ConcurrentQueue<Guid> _ready = new();
-    private readonly SemaphoreSlim _uploads = new(Uploaders);
     private readonly Task _running;
     private readonly Broadcast? _broadcast;
     private readonly ConcurrentDictionary<string, bool> _watched = new(StringComparer.Ordinal);
@@ -64,18 +63,6 @@ internal sealed class Traffic : IAsyncDisposable
         );
     }
 
-    /// <summary>Does something while no video is being uploaded or processed. Playback continues.</summary>
-    public async Task BetweenUploadsAsync(Func<Task> action)
-    {
-        for (var i = 0; i < Uploaders; i++)
-        {
-            await _uploads.WaitAsync(Ct);
-        }
-
-        await action();
-        _uploads.Release(Uploaders);
-    }
-
     /// <summary>Lets the clients finish what they have begun. Throws if one of them failed.</summary>
     public async Task FinishAsync()
     {
@@ -88,7 +75,6 @@ internal sealed class Traffic : IAsyncDisposable
         await _stop.CancelAsync();
         await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _stop.Dispose();
-        _uploads.Dispose();
     }
 
     /// <summary>Runs a client. If it fails, it ends the others too.</summary>
@@ -109,7 +95,6 @@ internal sealed class Traffic : IAsyncDisposable
     {
         while (!_stop.IsCancellationRequested)
         {
-            await _uploads.WaitAsync(_stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             try
             {
                 var video = await _account.UploadAsync(new ByteArrayContent(_clip));
@@ -120,10 +105,6 @@ internal sealed class Traffic : IAsyncDisposable
             catch (HttpRequestException refused) when (refused.StatusCode is null or >= HttpStatusCode.InternalServerError)
             {
                 // Not acknowledged, so it is repeated.
-            }
-            finally
-            {
-                _uploads.Release();
             }
 
             await Task.Delay(_betweenUploads, TimeProvider.System, Ct);

@@ -21,6 +21,7 @@ public sealed class EndpointsFileTests : IDisposable
                 key => key.Subject.Replace("-N", "-1", StringComparison.Ordinal),
                 key => key.Item.Replace("HOST:PORT", "127.0.0.1:8000", StringComparison.Ordinal)
             );
+        addresses["dashboard"] = "http://127.0.0.1:8000"; // later releases have it
 
         await EndpointsFile.WriteAsync(_file, addresses, Ct);
 

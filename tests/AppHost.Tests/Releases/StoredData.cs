@@ -9,7 +9,7 @@ using Testing.Media;
 namespace AppHost.Tests.Releases;
 
 /// <summary>What a user has stored in a release and was issued by it, and the bytes that it played.</summary>
-internal sealed class StoredData
+internal sealed class StoredData(PausedWork paused)
 {
     private static readonly object _login = new { email = "owner@example.com", password = "correct horse battery staple" };
 
@@ -22,11 +22,13 @@ internal sealed class StoredData
     private Guid _chunked;
     private Guid? _private;
 
-    /// <param name="isFirstRelease">3dc216e has no private videos.</param>
-    public static async Task<StoredData> WriteAsync(IReadOnlyDictionary<string, string> endpoints, bool isFirstRelease)
+    public static async Task<StoredData> WriteAsync(IReadOnlyDictionary<string, string> endpoints, string commit, PausedWork paused)
     {
         using var http = LocalClient.Create(new(endpoints["gateway"]));
-        StoredData data = new() { _apiKey = $"{(await http.PostForJsonAsync("/api/v1/auth/register", _login)).GetProperty("api_key")}" };
+        StoredData data = new(paused)
+        {
+            _apiKey = $"{(await http.PostForJsonAsync("/api/v1/auth/register", _login)).GetProperty("api_key")}",
+        };
         using PlatformAccount owner = new(http.BaseAddress!, data._apiKey);
         var second = await owner.PostAsync("/api/v1/api-keys", new { name = "second" });
         data._credentials.Add(("X-API-Key", data._apiKey));
@@ -35,18 +37,21 @@ internal sealed class StoredData
         data._video = await UploadAsync(owner);
         data._manifests.Add($"/stream/{data._video}/manifest");
         var frames = "mandelbrot=s=160x96:r=12:maxiter=64,trim=duration=9,gblur=sigma=1";
-        data._compressible = await UploadAsync(
-            owner,
-            await Sources.ClipAsync("optimize", "mkv", frames, Sources.Sine(9), "-c:v ffv1 -c:a flac")
-        );
+        var compressible = await Sources.ClipAsync("optimize", "mkv", frames, Sources.Sine(9), "-c:v ffv1 -c:a flac");
+        data._compressible = await UploadAsync(owner, compressible);
         data._chunked = await owner.UploadChunksAsync(await Smoke.ClipAsync());
-        if (!isFirstRelease)
+        if (commit != "3dc216e") // it has no private videos
         {
             data._private = await UploadAsync(owner);
             using var hidden = await owner.Http.PatchAsJsonAsync($"/api/v1/videos/{data._private}", new { visibility = "private" }, Ct);
             hidden.EnsureSuccessStatusCode();
             var issued = await owner.PostAsync($"/api/v1/videos/{data._private}/playback-tokens", new { expires_in = 7200 });
             data._manifests.Add($"/stream/{data._private}/manifest?token={issued.GetProperty("token")}");
+        }
+
+        if (commit is not ("3dc216e" or "09ba5978"))
+        {
+            await paused.WriteAsync(owner, await UploadAsync(owner, compressible));
         }
 
         data._played = await data.PlayAsync(http, endpoints);
@@ -69,6 +74,7 @@ internal sealed class StoredData
             Assert.InRange((int)await StatusAsync(http, $"/stream/{_private}/manifest"), 401, 404);
         }
 
+        await paused.CheckAsync(endpoints, _apiKey);
         using PlatformAccount owner = new(http.BaseAddress!, _apiKey);
         Assert.NotEmpty((await owner.PlayAsync(await UploadAsync(owner), Smoke.Within)).Video);
         Assert.NotEmpty(

@@ -4,9 +4,10 @@ namespace AppHost.Tests.Releases;
 
 /// <summary>The second promise of docs/integrating/compatibility.md: what a release has stored opens whole.</summary>
 [Trait("Category", "Soak")]
-public sealed class StoredDataTests : IDisposable
+public sealed class StoredDataTests : IAsyncLifetime
 {
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("videoplatform-release-");
+    private PausedWork _paused = null!;
 
     public StoredDataTests() => File.SetUnixFileMode(_root.FullName, (UnixFileMode)0b111_001_001); // for the servers' accounts
 
@@ -16,7 +17,13 @@ public sealed class StoredDataTests : IDisposable
 
     private string Backups => Path.Combine(_root.FullName, "backups");
 
-    public void Dispose() => _root.Delete(recursive: true);
+    public async ValueTask InitializeAsync() => _paused = await PausedWork.StartAsync();
+
+    public async ValueTask DisposeAsync()
+    {
+        await _paused.DisposeAsync();
+        _root.Delete(recursive: true);
+    }
 
     [Theory]
     [MemberData(nameof(SurfaceTests.Commits), MemberType = typeof(SurfaceTests))]
@@ -54,7 +61,7 @@ public sealed class StoredDataTests : IDisposable
         var data = await WriteAsync("3dc216e");
         using (var next = await PreviousVersion.BuildAsync("09ba5978"))
         {
-            await using var hung = Start(next.AppHost, OldState, [], PreviousVersion.SystemPath);
+            await using var hung = Start(next.AppHost, OldState, [], next.Programs);
             string[] written =
             [
                 "secrets/account-secret",
@@ -81,12 +88,12 @@ public sealed class StoredDataTests : IDisposable
                 release.AppHost,
                 Directory.CreateSymbolicLink($"{OldState}-link", OldState).FullName,
                 ["--ephemeral", "--Replicas:processing-worker=2"],
-                PreviousVersion.SystemPath
+                release.Programs
             )
-            : Start(release.AppHost, OldState, [], PreviousVersion.SystemPath);
+            : Start(release.AppHost, OldState, [], release.Programs);
         var endpoints = await platform.HealthyAsync();
         ReleaseRecords.Check(commit, ReleaseRecords.EndpointsFile, ShapesOf(platform));
-        var data = await StoredData.WriteAsync(endpoints, isFirstRelease: release.HasLocalEngine);
+        var data = await StoredData.WriteAsync(endpoints, commit, _paused);
         if (release.BackupTool is { } tool)
         {
             await RunAsync(tool, platform, OldState, "backup", Backups);
@@ -95,12 +102,7 @@ public sealed class StoredDataTests : IDisposable
         return data;
     }
 
-    private static AppHostProcess Start(
-        string program,
-        string state,
-        string[] arguments,
-        params (string Name, string Value)[] environment
-    ) =>
+    private AppHostProcess Start(string program, string state, string[] arguments, params (string Name, string Value)[] environment) =>
         new(
             program,
             [
@@ -120,6 +122,7 @@ public sealed class StoredDataTests : IDisposable
                 ("Worker__LivePixelsPerSecond", "20000000"), // set, because measuring it would take a slot's time
                 ("ratelimit__requestsPerSecond", "10000"),
                 ("ratelimit__burst", "10000"),
+                _paused.Setting,
                 .. environment,
             ]
         );

@@ -4,7 +4,7 @@ using VideoPlatform.Data;
 namespace Backup.Tests.Editing;
 
 /// <summary>Optimises with real workers, and ffmpeg as the player.</summary>
-[Trait("Category", "Long")]
+[Trait("Category", "Thorough")]
 public sealed class EncodedOptimizationTests(Studio studio) : IClassFixture<Studio>
 {
     private static readonly TimeSpan _patience = Timely.Within(180);
@@ -74,7 +74,7 @@ public sealed class EncodedOptimizationTests(Studio studio) : IClassFixture<Stud
 
     private Task<bool> HasRunAsync(string outcome) =>
         studio.Store.ScalarAsync<bool>(
-            "select exists (select from task_runs r join tasks t on t.id = r.task_id where t.owner = 'idle' and r.outcome = $1)",
+            "select exists (select from task_runs r join tasks t on t.id = r.task_id where t.is_idle and r.outcome = $1)",
             outcome
         );
 

@@ -89,8 +89,9 @@ public sealed class IdleWorkTests(Studio studio) : IClassFixture<Studio>
         Assert.NotNull(await NextAsync(_watched with { MinViews = 0 }));
         await Store.ExecuteAsync("delete from workers");
         Assert.Null(await NextAsync(_watched with { MinViews = 0 }));
-        Assert.Null(await Queue.ClaimIdleAsync("worker-0", _room with { Encoders = ["libx264"] }, Ct));
-        Assert.NotNull(await Queue.ClaimIdleAsync("av1", _room with { Encoders = ["libsvtav1"] }, Ct));
+        var idle = _room with { FreeForIdleWork = 1 };
+        Assert.Null((await Queue.ClaimAsync("worker-0", idle with { Encoders = ["libx264"] }, Ct)).Task);
+        Assert.NotNull((await Queue.ClaimAsync("av1", idle with { Encoders = ["libsvtav1"] }, Ct)).Task);
     }
 
     [Theory]

@@ -97,8 +97,7 @@ public sealed class Studio(Servers servers) : IAsyncLifetime
     }
 
     public async Task<ClaimedTask> ClaimAsync() =>
-        (await Store.Get<TaskQueue>().ClaimAsync("worker-0", new(1, 1, int.MaxValue), Ct)).Task
-        ?? (await Store.Get<TaskQueue>().ClaimIdleAsync("worker-0", new(1, 1, 1), Ct))!;
+        (await Store.Get<TaskQueue>().ClaimAsync("worker-0", new(1, 1, int.MaxValue) { FreeForIdleWork = 1 }, Ct)).Task!;
 
     /// <summary>Runs the next job to its end.</summary>
     /// <param name="beforeCommit">Runs when all objects are written.</param>
@@ -126,8 +125,8 @@ public sealed class Studio(Servers servers) : IAsyncLifetime
     public async Task<string> SweepAsync(Guid video)
     {
         const string Hasten = """
-            with due as (delete from all_sweeps where video_id = $1 returning purges)
-            insert into all_sweeps select $1, now() - interval '1 day', bool_or(purges) from due having count(*) > 0
+            with due as (delete from sweeps where video_id = $1 returning purges)
+            insert into sweeps select $1, now() - interval '1 day', bool_or(purges) from due having count(*) > 0
             """;
         await Store.ExecuteAsync(Hasten, video);
         await Store.Get<ObjectCleanup>().PassAsync(Ct);

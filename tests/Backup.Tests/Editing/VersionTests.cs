@@ -46,7 +46,7 @@ public sealed class VersionTests(Studio studio, Servers servers) : IClassFixture
 
         await studio.ExpireAsync(TimeSpan.FromSeconds(-12));
         await MissingAsync(second[0], $"/stream/{video}/segment/v1-360p-00000.m4s");
-        Assert.Equal(4, await studio.Store.ScalarAsync<long>("select count(*) from all_sweeps where video_id = $1 and purges", video));
+        Assert.Equal(4, await studio.Store.ScalarAsync<long>("select count(*) from sweeps where video_id = $1 and purges", video));
         Assert.Equal(("3 current", "v3 source-"), (await studio.VersionsAsync(video), await studio.SweepAsync(video)));
     }
 
@@ -168,10 +168,6 @@ public sealed class VersionTests(Studio studio, Servers servers) : IClassFixture
         await studio.CallAsync(video, "DELETE /versions/1", 200);
         await studio.Owner.PostForJsonAsync($"/api/v1/videos/{video}/transcode", new { priority = 0 });
 
-        // Workers of release 09ba5978 see only the first transcode, and no sweep.
-        const string Claimable = "select count(*) from tasks where video_id = $1 and state = 'runnable' and run_after <= now()";
-        Assert.Equal(1, await studio.Store.ScalarAsync<long>(Claimable, video));
-        Assert.Equal(0, await studio.Store.ScalarAsync<long>("select count(*) from sweeps where video_id = $1", video));
         Assert.Equal("v2 source source-", await studio.SweepAsync(video));
         Assert.Equal(
             [ObjectKeys.Source(video), replaced.SourceKey],

@@ -34,4 +34,37 @@ public sealed class DeployScriptTests
         folder.Delete(recursive: true);
         Assert.Equal(expected, output.Trim());
     }
+
+    [Theory]
+    [InlineData("all", "", "stop upload-api live-api streaming-api processing-worker, up migrations")]
+    [InlineData("all", "4", "stop migrations, up migrations")]
+    [InlineData("all", "old images", "needs the backup")]
+    [InlineData("back", "old images", "needs the backup")]
+    public async Task Only_services_before_format_4_are_stopped_before_the_migrations(string command, string format, string expected)
+    {
+        // It knows one container of each service, and ends the script when the first is created.
+        const string Engine = """
+            #!/bin/bash
+            case $1 in
+              ps) [[ -n $FORMAT || ${*: -1} != *=migrations ]] && echo "${@: -1}" | sed 's/.*=//' ;;
+              inspect) [[ -z $FORMAT && ${*: -1} == */* ]] && echo 4 || echo "$FORMAT" ;;
+              stop) echo "stop ${*:4}" >> calls ;;
+              compose) echo "up ${*: -1}" >> calls; kill "$(< pid)" ;;
+            esac
+            exit 0
+            """;
+        const string Script = """
+            cp -P "$0"/{replace,compose,compose.yaml,common.sh,.env.example} .
+            cp .env.example .env
+            echo "$1" > docker
+            chmod +x docker
+            touch calls
+            ENGINE=docker PATH=$PWD:$PATH FORMAT=$3 bash -c 'echo $$ > pid; exec ./replace "$0"' "$2" > output 2>&1
+            [[ -s calls ]] && cat calls || grep -o 'needs the backup' output
+            """;
+        var folder = Directory.CreateTempSubdirectory("deploy scripts-");
+        var calls = await Scripts.RunAsync(folder.FullName, "bash", ["-c", Script, Repository.PathOf("deploy"), Engine, command, format]);
+        folder.Delete(recursive: true);
+        Assert.Equal(expected, calls.Trim().Replace("\n", ", ", StringComparison.Ordinal));
+    }
 }

@@ -62,7 +62,7 @@ public sealed class SeekingTests(Platform platform)
         platform.Store.ScalarAsync<bool>(
             """
             with due as (
-                select id, state from tasks where video_id = $1 and state in ('runnable', 'leased') and later_run_after <= now()),
+                select id, state from tasks where video_id = $1 and state in ('runnable', 'leased') and run_after <= now()),
             postponed as (
                 update tasks set run_after = now() + interval '1 hour' where state = 'runnable' and id in (select id from due))
             select not exists (select from due)

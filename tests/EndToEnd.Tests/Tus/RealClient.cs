@@ -27,7 +27,7 @@ public sealed class RealClient(Platform platform) : IAsyncLifetime
 
     [Theory]
     [InlineData(2_000_000, false, Traits = ["Category", "Long"])]
-    [InlineData(6 << 20, true, Traits = ["Category", "Thorough"])]
+    [InlineData(6 << 20, true)]
     [InlineData(64 << 20, false, Traits = ["Category", "Long"])]
     public async Task It_uploads_in_chunks_of_any_size(int chunk, bool dataDuringCreation)
     {
@@ -47,7 +47,6 @@ public sealed class RealClient(Platform platform) : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "Thorough")]
     public async Task It_uploads_in_two_pieces_at_once_which_are_made_one()
     {
         using var client = await TusClient.StartAsync(Upload(3 << 20) with { Parallel = 2 });

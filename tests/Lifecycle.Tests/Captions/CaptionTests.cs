@@ -175,22 +175,6 @@ public sealed partial class CaptionTests(AllApis apis) : IClassFixture<AllApis>,
         );
     }
 
-    [Fact]
-    public async Task The_previous_release_neither_claims_a_caption_job_nor_reads_an_unknown_kind()
-    {
-        const string Hidden = """
-            select j.kind = 'edge' and t.run_after = 'infinity' from tasks t join jobs j on j.id = t.job_id where t.state = 'runnable'
-            """;
-        await PublishAsync(6, ""","subtitles":{}""");
-        for (var run = 0; run < 2; run++)
-        {
-            Assert.True(await _store.ScalarAsync<bool>(Hidden));
-            var task = await _store.ClaimAsync();
-            Assert.Equal(JobKind.Subtitles, task.Job);
-            await _store.Get<TaskOutcomes>().PreemptAsync(task, Ct);
-        }
-    }
-
     /// <summary>Each text lasts two seconds.</summary>
     private static string Srt(params string[] texts) =>
         string.Concat(

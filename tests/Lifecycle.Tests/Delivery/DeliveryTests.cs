@@ -54,7 +54,7 @@ public sealed partial class DeliveryTests(AllApis apis) : IClassFixture<AllApis>
             """
             with stored as (
                 insert into video_versions (video_id, version, catalogue, conformance, media) values ($1, $2, $3::jsonb, '{}', '{}'))
-            update videos set state = 'READY', version = $2, visibility = $4 where id = $1
+            update videos set state = 'READY', version = $2, privacy = $4 where id = $1
             """,
             id,
             version,

@@ -29,12 +29,20 @@ public sealed partial class ModerationTests
     }
 
     [Fact]
-    public async Task An_upload_can_be_internal_and_the_previous_release_reads_it_as_private()
+    public async Task An_upload_can_be_internal()
     {
         await UploadAsync(_stranger, 100, 400, "internal");
         var video = Guid.Parse(At(await UploadAsync(_owner, 100, 201, "internal"), "videoId"));
         Assert.Equal("internal", At(await SendAsync(_owner, $"GET videos/{video}"), "visibility"));
-        Assert.Equal("private", await _store.ScalarAsync<string>("select visibility from videos where id = $1", video));
+        Assert.Equal("internal", await _store.ScalarAsync<string>("select privacy from videos where id = $1", video));
         await SendAsync(_owner, "POST upload-tokens", 201, new { visibility = "internal" });
+    }
+
+    [Fact]
+    public async Task An_internal_video_without_an_owner_is_not_shown_because_it_cannot_be_played()
+    {
+        var video = await _store.ReadyAsync();
+        await SendAsync(_admin, $"PATCH videos/{video}", 200, new { visibility = "internal" });
+        await SendAsync(_member, $"GET public/videos/{video}", 404);
     }
 }

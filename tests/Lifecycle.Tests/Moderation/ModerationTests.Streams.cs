@@ -26,10 +26,6 @@ public sealed partial class ModerationTests
         await SendAsync(_admin, $"POST streams/{id}/takedown", 204, _spam);
         if (!isRecordedFirst)
         {
-            var byOlderRelease = await Assert.ThrowsAsync<PostgresException>(() =>
-                _store.ExecuteAsync("insert into videos (id, state) values ($1, 'UPLOADING')", video)
-            );
-            Assert.Equal(PostgresErrorCodes.CheckViolation, byOlderRelease.SqlState);
             await RecordAsync(id, video);
         }
 

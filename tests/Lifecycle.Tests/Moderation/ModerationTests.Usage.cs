@@ -31,11 +31,9 @@ public sealed partial class ModerationTests
 
         await _store.ExecuteAsync("drop function total_usage, follow_video_usage, measure_usage cascade");
         await _store.ExecuteAsync("drop table video_usage, account_usage, storage_quotas");
-        await _store.ExecuteAsync("delete from schema_migrations where name like '%usage%'");
-        await SwapSweepsAsync(); // a later migration has given the table's name to a view
+        await _store.ExecuteAsync("delete from applied_migrations where name like '%usage%'");
         await PlatformDatabase.Videos.MigrateAsync(_store.Database.Source, NullLoggerFactory.Instance, Ct);
-        await SwapSweepsAsync();
-        await _store.ExecuteAsync("alter table video_usage add column exempt bigint not null default 0"); // also of a later one
+        await _store.ExecuteAsync("alter table video_usage add column exempt bigint not null default 0"); // of a later migration
         await CheckAsync(5000, 1200, 1000, 0);
         Assert.Equal($"{_owner.Id}", At(await SendAsync(_admin, "GET usage?limit=1"), "next"));
         Assert.Equal($"{_member.Id}", At(await SendAsync(_admin, $"GET usage?after={_owner.Id}"), "accounts.0.id"));
@@ -56,13 +54,6 @@ public sealed partial class ModerationTests
         );
         await SweepAsync();
         await CheckAsync(0, 0, 0, 0);
-
-        async Task SwapSweepsAsync()
-        {
-            await _store.ExecuteAsync("alter table sweeps rename to swapped");
-            await _store.ExecuteAsync("alter table all_sweeps rename to sweeps");
-            await _store.ExecuteAsync("alter table swapped rename to all_sweeps");
-        }
 
         async Task SweepAsync()
         {

@@ -1,10 +1,6 @@
 using System.Buffers.Text;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Tests.Webhooks;
-using Microsoft.Extensions.Logging.Abstractions;
-using Npgsql;
-using VideoPlatform.Data;
-using VideoPlatform.Migrations;
 
 namespace Lifecycle.Tests.Requests;
 
@@ -126,7 +122,7 @@ public sealed partial class RequestTests
     }
 
     [Fact]
-    public async Task Videos_that_the_previous_release_indexes_before_or_after_the_migration_are_indexed_again()
+    public async Task Videos_with_the_index_of_format_2_are_found_before_and_after_they_are_indexed_again()
     {
         const string OldIndexing = """
             with ordered as (update video_order set title = $2 where video_id = $1)
@@ -140,37 +136,23 @@ public sealed partial class RequestTests
             Timely.Within(30),
             "the first pass"
         );
-        await _store.ExecuteAsync("drop function note_outdated_video cascade");
-        await _store.ExecuteAsync("drop table outdated_videos");
-        await _store.ExecuteAsync("delete from schema_migrations where name like '%folded_words%'");
         await _store.ExecuteAsync(OldIndexing, two, "résumé 2");
         await _store.ExecuteAsync(OldIndexing, ten, "résumé 10");
         Assert.Equal(["Résumé 10", "Résumé 2"], await TitlesAsync("q=résumé&sort=title"));
         Assert.Empty(await TitlesAsync("q=resume"));
 
-        var database = _store.ConnectionStrings["ConnectionStrings:videodb"]!;
-        await using var source = NpgsqlDataSource.Create(database);
-        await PlatformDatabase.Videos.MigrateAsync(source, NullLoggerFactory.Instance, Ct);
-        await IndexedAsync();
-
-        await using var worker = NpgsqlDataSource.Create(MigratedDatabase.As(database, "processing_worker"));
-        await worker.ExecuteAsync(OldIndexing, [two, "résumé 2"], Ct);
-        await IndexedAsync();
-        Assert.True(
-            await _store.ScalarAsync<bool>("select words @@ to_tsquery('simple', 'résumé') from video_words where video_id = $1", two)
+        await _store.ExecuteAsync("insert into unindexed_videos values ('ffffffff-ffff-ffff-ffff-ffffffffffff')"); // as migration 032 does
+        await Poll.UntilAsync(
+            async () =>
+            {
+                await _host.Get<VideoIndex>().FillAsync(Ct);
+                return await TitlesAsync("q=resumes&sort=title");
+            },
+            titles => titles is ["Résumé 2", "Résumé 10"],
+            Timely.Within(30),
+            "the new index"
         );
-
-        Task IndexedAsync() =>
-            Poll.UntilAsync(
-                async () =>
-                {
-                    await _host.Get<VideoIndex>().FillAsync(Ct);
-                    return await TitlesAsync("q=resumes&sort=title");
-                },
-                titles => titles is ["Résumé 2", "Résumé 10"],
-                Timely.Within(30),
-                "the new index"
-            );
+        Assert.Equal(["Résumé 2", "Résumé 10"], await TitlesAsync("q=résumé&sort=title"));
     }
 
     /// <summary>Reads a list one video at a time, so that every position is used as a page token.</summary>

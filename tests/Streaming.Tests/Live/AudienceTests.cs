@@ -24,6 +24,7 @@ public sealed class AudienceTests(LiveStack stack) : IClassFixture<LiveStack>
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_channel_leads_to_its_broadcast_counts_each_viewer_once_across_replicas_and_then_shows_the_recording()
     {
         var (channel, _) = await ChannelAsync("public");
@@ -53,9 +54,9 @@ public sealed class AudienceTests(LiveStack stack) : IClassFixture<LiveStack>
         await broadcast.EndAsync();
         await broadcast.RecordAsync("READY");
         await UntilAsync(status, "offline"); // it is unlisted
-        await stack.Store.ExecuteAsync("update videos set visibility = 'public' where id = $1", broadcast.VideoId);
+        await stack.Store.ExecuteAsync("update videos set privacy = 'public' where id = $1", broadcast.VideoId);
         await UntilAsync(status, $"/stream/{broadcast.VideoId}/manifest");
-        await stack.Store.ExecuteAsync("update videos set visibility = 'private' where id = $1", broadcast.VideoId);
+        await stack.Store.ExecuteAsync("update videos set privacy = 'private' where id = $1", broadcast.VideoId);
         Assert.DoesNotContain(broadcast.Id, await UntilAsync(status, "offline"), StringComparison.Ordinal);
     }
 

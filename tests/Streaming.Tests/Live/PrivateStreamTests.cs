@@ -82,7 +82,7 @@ public sealed class PrivateStreamTests(LiveStack stack) : IClassFixture<LiveStac
     /// <summary>The live segments have the same content. Players load them without reading a playlist again.</summary>
     [Fact]
     public Task Live_segments_end_when_the_recording_becomes_private_or_is_deleted() =>
-        Task.WhenAll(EndsAsync("visibility = 'private'"), EndsAsync("state = 'DELETED'"));
+        Task.WhenAll(EndsAsync("privacy = 'private'"), EndsAsync("privacy = 'internal'"), EndsAsync("state = 'DELETED'"));
 
     private async Task EndsAsync(string change)
     {

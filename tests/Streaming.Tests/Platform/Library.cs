@@ -305,7 +305,7 @@ public sealed class Library : IAsyncDisposable
         await using var transaction = await _database.BeginAsync(Ct);
         var video = (await transaction.LockVideoAsync(id, Ct))!;
         await transaction.Connection.ExecuteAsync(
-            "update videos set visibility = $2, owner_id = $3 where id = $1",
+            "update videos set privacy = $2, owner_id = $3 where id = $1",
             [id, visibility, ownerId],
             Ct
         );

@@ -66,6 +66,7 @@ public sealed partial class PrivateVideoTests(Stack stack) : IClassFixture<Stack
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("none")]
     [InlineData("an empty one")]
     [InlineData("no JWT")]
@@ -196,6 +197,7 @@ public sealed partial class PrivateVideoTests(Stack stack) : IClassFixture<Stack
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_new_key_works_at_once_and_a_revoked_one_ends_within_a_minute()
     {
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(_key));
@@ -253,15 +255,6 @@ public sealed partial class PrivateVideoTests(Stack stack) : IClassFixture<Stack
             var manifest = await stack.Replica.Client.GetStringAsync($"{Path}/manifest{query}", Ct);
             Assert.Equal(visibility is "private" or "internal", manifest.Contains("token=", StringComparison.Ordinal));
         }
-    }
-
-    [Fact]
-    public async Task A_refusal_replaces_the_copy_that_the_gateway_asks_about()
-    {
-        using var answer = await stack.Replica.GetAsync($"{Path}/segment/v1-720p-init.mp4", ("If-None-Match", "\"the gateway's\""));
-        Assert.Equal((HttpStatusCode.NotFound, "1"), (answer.StatusCode, answer.Header("X-Accel-Expires")));
-        using var other = await stack.Replica.GetAsync($"{Path}/segment/v1-720p-init.mp4");
-        Assert.Null(other.Header("X-Accel-Expires"));
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class EncoderClaimTests(Servers servers)
         await store.ExecuteAsync("insert into turns (owner, served) values ('new', 0)");
         await store.ExecuteAsync("update tasks set owner = 'new', run_after = now() - interval '1 min' where video_id = $1", webm);
         Assert.Equal(HeartbeatResponse.Continue, await queue.RenewAsync(running, 0, Ct));
-        await store.ExecuteAsync("update tasks set encoders = '{aac}' where kind = 'audio'");
+        await store.ExecuteAsync("update tasks set needs = '{aac}' where kind = 'audio'");
         Assert.Equal(HeartbeatResponse.Stop, await queue.RenewAsync(running, 0, Ct));
 
         Assert.Equal(TaskKind.Chunk, (await ClaimAsync("libx264", "libsvtav1"))?.Kind);

@@ -32,8 +32,8 @@ public sealed class LargeSourceTests(Servers servers)
         Assert.True(end == "READY", worker.Output);
         Assert.True(await store.ScalarAsync<bool>("select output -> 'result' -> 'layout' is not null from tasks where kind = 'plan'"));
         Assert.Equal(
-            ["audio {aac}", "chunk {libx264}", "finalize {}", "plan {}"],
-            await store.QueryAsync("select distinct kind || ' ' || encoders::text from tasks order by 1", row => row.GetString(0))
+            ["audio {aac,job:ingest}", "chunk {libx264,job:ingest}", "finalize {job:ingest}", "plan {job:ingest}"],
+            await store.QueryAsync("select distinct kind || ' ' || needs::text from tasks order by 1", row => row.GetString(0))
         );
         Assert.Equal(
             SHA256.HashData(await File.ReadAllBytesAsync(source, Ct)),

@@ -113,12 +113,14 @@ internal sealed class BackupCommand(PlatformStores stores, IBackupPlace place, T
 
     private static async Task<Dictionary<string, string>> SchemasAsync(PointInTime point, CancellationToken ct)
     {
-        const string Last = "select max(name) from schema_migrations";
         return new()
         {
-            [PlatformDatabase.Videos.Name] = (await point.Videos.Connection.ScalarAsync<string>(Last, [], ct))!,
-            [PlatformDatabase.Chunks.Name] = (await point.Chunks.Connection.ScalarAsync<string>(Last, [], ct))!,
+            [PlatformDatabase.Videos.Name] = await LastAsync(point.Videos.Connection),
+            [PlatformDatabase.Chunks.Name] = await LastAsync(point.Chunks.Connection),
         };
+
+        async Task<string> LastAsync(NpgsqlConnection database) =>
+            (await database.ScalarAsync<string>($"select max(name) from {await SchemaMigrations.TableAsync(database, ct)}", [], ct))!;
     }
 
     private async Task<StoredFile> DumpAsync(KnownBackup backup, PlatformDatabase database, DatabaseSnapshot snapshot, CancellationToken ct)

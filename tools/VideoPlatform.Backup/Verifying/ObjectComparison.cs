@@ -20,7 +20,7 @@ internal sealed class ObjectComparison(PlatformStores stores, Differences differ
 
     private readonly LifecycleDatabase _database = new(stores.Videos, new(), new());
 
-    /// <summary>The table has another name before an upgrade from release 09ba5978.</summary>
+    /// <summary>The table has another name in format 3, which this program can meet before an upgrade.</summary>
     private string? _sweeps;
     private long _compared;
 

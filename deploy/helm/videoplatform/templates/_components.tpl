@@ -44,3 +44,12 @@ volumeClaimTemplates:
       storageClassName: {{ quote . }}
       {{- end }}
 {{- end }}
+
+{{/* Not empty if the cluster runs this service in a format before 4. The migrations then wait until its pods have stopped. */}}
+{{- define "videoplatform.isOlder" }}
+{{- if has .name (list "upload-api" "live-api" "streaming-api" "processing-worker") }}
+{{- with lookup "apps/v1" "Deployment" .root.Release.Namespace .fullName }}
+{{- if not (dig "metadata" "annotations" "videoplatform/format" "" .) }}true{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}

@@ -10,6 +10,7 @@
 apiVersion: apps/v1
 kind: {{ ternary "StatefulSet" "Deployment" $isNode }}
 {{ include "videoplatform.metadata" . }}
+  annotations: { videoplatform/format: "4" }
 spec:
   {{- if not (and $.Values.autoscaling.enabled (eq $name "processing-worker")) }}
   replicas: {{ .replicas }}
@@ -20,6 +21,8 @@ spec:
   podManagementPolicy: Parallel
   ordinals: { start: 1 }
   {{- include "videoplatform.claims" . | nindent 2 }}
+  {{- else if include "videoplatform.isOlder" . }}
+  strategy: { type: Recreate }
   {{- else }}
   strategy: { rollingUpdate: { maxUnavailable: 0, maxSurge: 25% } }
   {{- end }}

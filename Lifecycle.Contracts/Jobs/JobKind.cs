@@ -1,0 +1,64 @@
+using Lifecycle.Contracts.Tasks;
+using static Lifecycle.Contracts.Tasks.TaskKind;
+
+namespace Lifecycle.Contracts.Jobs;
+
+/// <summary>Defines the kinds of jobs. docs/developing/development.md says how to add one.</summary>
+/// <param name="name">Its name in the database and in the API.</param>
+/// <param name="tasks">Its tasks, each with the class of Processing.Worker that runs it. A plan creates the others.</param>
+public sealed class JobKind(string name, params (TaskKind Kind, string Handler)[] tasks)
+{
+    private static readonly (TaskKind, string)[] _encoding = [(Plan, "PlanTask"), (Chunk, "ChunkTask"), (Audio, "AudioTask")];
+
+    /// <summary>Makes a version of a video. Only this kind changes the video's state, to READY or FAILED.</summary>
+    public static readonly JobKind Ingest = new("ingest", [.. _encoding, (TaskKind.Finalize, "FinalizeTask")]);
+
+    /// <summary>Makes one requested output file.</summary>
+    public static readonly JobKind Transcode = new("transcode", [.. _encoding, (TaskKind.Finalize, "MuxTask")]);
+
+    /// <summary>Stores the video in ten-second pieces on the chunk store's nodes.</summary>
+    public static readonly JobKind Distribute = new("distribute", [.. _encoding, (TaskKind.Finalize, "DistributeTask")]);
+
+    /// <summary>Copies a READY version's segments to the chunk store's nodes (edge copy).</summary>
+    public static readonly JobKind Edge = new("edge", (TaskKind.Finalize, "EdgeTask"));
+
+    /// <summary>Makes caption tracks of a source's embedded subtitles.</summary>
+    public static readonly JobKind Subtitles = new("subtitles", (TaskKind.Finalize, "SubtitlesTask"));
+
+    /// <summary>Makes a caption track with a transcription server.</summary>
+    public static readonly JobKind Transcribe = new("transcribe", (TaskKind.Finalize, "TranscribeTask"));
+
+    /// <summary>Makes a version with the same content in fewer bytes (ADR 56).</summary>
+    public static readonly JobKind Optimize = new(
+        "optimize",
+        [(Plan, "SamplingTask"), (Chunk, "OptimizedChunkTask"), (Audio, "AudioTask"), (TaskKind.Finalize, "MergeTask")]
+    )
+    {
+        IsIdle = true,
+        SendsWebhooks = false,
+    };
+
+    /// <summary>The kinds above.</summary>
+    public static readonly IReadOnlyList<JobKind> All =
+    [
+        .. typeof(JobKind).GetFields().Where(each => each.FieldType == typeof(JobKind)).Select(each => (JobKind)each.GetValue(null)!),
+    ];
+
+    public string Name => name;
+
+    public IReadOnlyList<(TaskKind Kind, string Handler)> Tasks => tasks;
+
+    /// <summary>Whether it runs only in slots that nothing else wants. It is then no backlog, and counts in no owner's share.</summary>
+    public bool IsIdle { get; init; }
+
+    /// <summary>Whether it sends the <c>job.*</c> webhooks. The owner's event stream reports every kind.</summary>
+    public bool SendsWebhooks { get; init; } = true;
+
+    /// <summary>What a worker must list to claim its tasks.</summary>
+    public string Capability => $"job:{name}";
+
+    /// <summary>Finds a kind. One that a later version has added has no tasks here, so it can be shown and stopped, but not run.</summary>
+    public static JobKind Of(string name) => All.FirstOrDefault(kind => kind.Name == name) ?? new(name);
+
+    public override string ToString() => name;
+}

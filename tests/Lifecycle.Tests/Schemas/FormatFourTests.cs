@@ -1,0 +1,94 @@
+using System.Security.Cryptography;
+using System.Text;
+using Microsoft.Extensions.Logging;
+using Npgsql;
+using VideoPlatform.Data;
+using VideoPlatform.Migrations;
+
+namespace Lifecycle.Tests.Schemas;
+
+/// <summary>Migrates rows of format 3. <c>./test --soak Upgrade</c> does it with the release's own programs.</summary>
+public sealed class FormatFourTests(Servers servers)
+{
+    private const string Rows = """
+        insert into videos (id, state, version, visibility, client) values (gen_random_uuid(), 'READY', 1, 'internal', 'sender');
+        insert into jobs (id, video_id, state, version, kind, later_kind, edit)
+        select gen_random_uuid(), id, 'paused', job.* from videos,
+            (values (0, 'edge', 'subtitles', null), (2, 'ingest', 'ingest', 'optimize'), (3, 'ingest', 'ingest', 'trim')) job;
+        insert into tasks (id, job_id, video_id, kind, ordinal, state, priority, job_sequence, owner)
+        select gen_random_uuid(), id, video_id, 'plan', 0, 'runnable', 0, sequence, case edit when 'optimize' then 'idle' else 'sender' end
+        from jobs;
+        """;
+
+    [Fact]
+    public async Task It_waits_for_older_services_stores_the_truth_and_then_refuses_them()
+    {
+        var database = await FormatThreeAsync();
+        await using var source = NpgsqlDataSource.Create(database);
+        await source.ExecuteAsync(Rows, [], Ct);
+        await using var older = NpgsqlDataSource.Create($"{database};Application Name=Streaming.Api;Pooling=false");
+        var session = await older.OpenConnectionAsync(Ct);
+        LogLines log = new();
+        using var logs = LoggerFactory.Create(logging => logging.AddProvider(log));
+
+        var migrating = PlatformDatabase.Videos.MigrateAsync(source, logs, Ct);
+        await Poll.UntilAsync(
+            () => log.All,
+            lines => lines.Any(line => line.Contains("older release: Streaming.Api", StringComparison.Ordinal)),
+            Timely.Within(30),
+            "the wait"
+        );
+        Assert.False(migrating.IsCompleted);
+        await session.DisposeAsync();
+        await migrating.WaitAsync(Timely.Within(30), Ct);
+
+        Assert.Equal(
+            ["subtitles f t sender f t", "optimize t f sender t t", "ingest f t sender f t"],
+            await source.ListAsync(
+                """
+                select concat_ws(' ', j.kind, j.is_idle, j.sends_webhooks, t.owner, t.is_idle, t.run_after <= now())
+                from jobs j join tasks t on t.job_id = j.id order by j.version
+                """,
+                [],
+                row => row.GetString(0),
+                Ct
+            )
+        );
+        Assert.Equal("internal", await source.ScalarAsync<string>("update videos set privacy = privacy returning privacy", [], Ct));
+        await using var service = NpgsqlDataSource.Create(MigratedDatabase.As(database, "upload_api"));
+        Assert.Contains("restore the backup", await RefusalAsync("select name, checksum from schema_migrations"), StringComparison.Ordinal);
+        Assert.Contains("does not exist", await RefusalAsync("select v.visibility = 'private' from videos v"), StringComparison.Ordinal);
+
+        async Task<string> RefusalAsync(string sql) =>
+            (await Assert.ThrowsAsync<PostgresException>(() => service.ExecuteAsync(sql, [], Ct))).MessageText;
+    }
+
+    private async Task<string> FormatThreeAsync()
+    {
+        var database = await MigratedDatabase.CreateAsync(servers.Postgres, PlatformDatabase.Videos, Ct); // creates the roles
+        await using var source = NpgsqlDataSource.Create(database);
+        await source.ExecuteAsync(
+            """
+            drop schema public cascade; create schema public; grant usage on schema public to public;
+            create table schema_migrations (name text primary key, checksum text not null, applied_at timestamptz not null default now())
+            """,
+            [],
+            Ct
+        );
+        var scripts = PlatformDatabase.Videos.Scripts;
+        foreach (
+            var name in scripts
+                .GetManifestResourceNames()
+                .Where(name => int.TryParse(name[..3], out var number) && number is >= 1 and <= 50)
+                .Order(StringComparer.Ordinal)
+        )
+        {
+            var sql = scripts.ReadSql(name);
+            await source.ExecuteAsync($"begin; {sql}\n; commit", [], Ct);
+            var checksum = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(sql)));
+            await source.ExecuteAsync("insert into schema_migrations values ($1, $2)", [name, checksum], Ct);
+        }
+
+        return database;
+    }
+}
