@@ -22,6 +22,7 @@ public sealed class SurfaceTests
         Assert.Empty(ReleaseRecords.Exceptions.Except(Surface.Broken(Released, await _current.Value)));
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("\"--ephemeral\"", "\"--temporary\"", "command run: --ephemeral")]
     [InlineData("\"--keep=\"", "\"--retain=\"", "command backup-tool backup: --keep")]
     [InlineData("  back)", "  undo)", "command deploy/replace: back")]
