@@ -31,7 +31,7 @@ jobs:
       - name: Publish the packages and the chart
         run: |
           [[ $GITHUB_REF_NAME == *-* ]] && prerelease=true || prerelease=false
-          gh release create "$GITHUB_REF_NAME" "artifacts/releases/${GITHUB_REF_NAME#v}"/* --verify-tag --prerelease=$prerelease \
+          gh release create "$GITHUB_REF_NAME" "artifacts/releases/${GITHUB_REF_NAME#v}"/* --verify-tag --prerelease="$prerelease" \
             --notes "[Changelog]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/CHANGELOG.md)"
         env:
           GH_TOKEN: ${{ github.token }}

@@ -41,6 +41,7 @@ public sealed class GatewayLimitTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_browser_gets_a_page_that_tries_again_while_no_replica_answers()
     {
         await using var run = await StartWithoutServicesAsync();

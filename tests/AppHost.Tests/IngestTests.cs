@@ -14,6 +14,7 @@ namespace AppHost.Tests;
 public sealed class IngestTests
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task The_ingest_listens_on_loopback_and_accepts_a_push_at_the_address_that_it_shows()
     {
         TaskCompletionSource<string> asked = new();

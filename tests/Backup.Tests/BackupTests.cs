@@ -56,6 +56,7 @@ public sealed class BackupTests(Servers servers)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_damaged_dump_or_list_is_never_restored()
     {
         await using var platform = await TestPlatform.StartAsync(servers);

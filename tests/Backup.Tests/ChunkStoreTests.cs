@@ -7,6 +7,7 @@ namespace Backup.Tests;
 public sealed class ChunkStoreTests(Servers servers)
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Chunks_are_restored_to_other_nodes()
     {
         var bytes = RandomNumberGenerator.GetBytes(100_000);

@@ -6,6 +6,7 @@ namespace Backup.Tests;
 public sealed class RunningPlatformTests(Servers servers)
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task An_unfinished_upload_goes_on_under_its_address_from_the_beginning()
     {
         await using var source = await TestPlatform.StartAsync(servers);
@@ -43,6 +44,7 @@ public sealed class RunningPlatformTests(Servers servers)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_restore_revives_no_link_and_has_the_usage_measured_again()
     {
         await using var platform = await TestPlatform.StartAsync(servers);

@@ -110,7 +110,6 @@ public sealed class TranscodingApiWalk(Platform platform)
     private static readonly TimeSpan _within = TimeSpan.FromMinutes(4);
 
     [Fact]
-    [Trait("Category", "Thorough")]
     public async Task The_walk_works_as_it_is_written()
     {
         if (_largeBytes <= Platform.MaxBytes)

@@ -297,6 +297,7 @@ public sealed class AccountTests(SharedStore shared) : IClassFixture<SharedStore
 
     /// <summary>Someone who registers the configured admin's address first must not become the admin.</summary>
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task The_configured_admin_s_address_is_his_whoever_had_it_before()
     {
         var (_, email, key) = await (await shared.HostAsync()).SignUpAsync(Ct, "the squatter's own");

@@ -175,6 +175,7 @@ public sealed class DeletionTests(SharedStore shared) : IClassFixture<SharedStor
 
     /// <summary>Each video is either restored with its source, or deleted without it.</summary>
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_restoration_at_the_last_moment_succeeds_completely_or_not_at_all()
     {
         List<Guid> videos = [];

@@ -29,6 +29,7 @@ public sealed class JobTests(SharedStore shared) : IClassFixture<SharedStore>, I
     public ValueTask DisposeAsync() => default;
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_hundred_jobs_of_mixed_priority_start_in_strict_priority_and_in_their_order_within_one()
     {
         var video = await _store.ReadyAsync();

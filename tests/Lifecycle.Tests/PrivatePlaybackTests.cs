@@ -170,6 +170,7 @@ public sealed class PrivatePlaybackTests(SharedStore shared) : IClassFixture<Sha
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task An_output_is_downloaded_with_a_token_that_allows_it_until_its_key_is_revoked()
     {
         var (video, job) = await OutputAsync(height: 720);

@@ -46,6 +46,7 @@ public sealed class TaskQueueTests(SharedStore shared) : IClassFixture<SharedSto
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Eight_workers_claim_each_task_exactly_once_and_in_order()
     {
         for (var i = 0; i < 40; i++)

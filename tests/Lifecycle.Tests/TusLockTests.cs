@@ -10,6 +10,7 @@ public sealed class TusLockTests(SharedStore shared) : TwoReplicaTests(shared)
 
     /// <summary>The client still sends, but slowly. A HEAD from another request ends the PATCH, and the received bytes are kept.</summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData(1000)]
     [InlineData(Part + 1000)]
     public async Task A_HEAD_at_another_replica_ends_a_PATCH_that_hangs_and_what_it_brought_counts(int arrived)
@@ -69,6 +70,7 @@ public sealed class TusLockTests(SharedStore shared) : TwoReplicaTests(shared)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_dead_holder_s_lock_is_taken_over_and_its_late_commit_does_not_count()
     {
         var file = SessionClient.Random(3000);
@@ -85,6 +87,7 @@ public sealed class TusLockTests(SharedStore shared) : TwoReplicaTests(shared)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_holder_that_lives_and_does_not_go_is_423()
     {
         var path = await Client.CreateAsync(10);

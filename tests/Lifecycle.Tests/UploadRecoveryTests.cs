@@ -35,6 +35,7 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
 
     /// <summary>The store can still be working on the request of a replica that has died, or whose lease has expired.</summary>
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task An_object_that_is_completed_while_recovery_looks_for_it_is_kept()
     {
         var (video, upload) = (await _store.QueryAsync("select id, s3_upload_id from videos", row => (row.GetGuid(0), row.GetString(1))))[

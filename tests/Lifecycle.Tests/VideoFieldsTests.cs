@@ -162,6 +162,7 @@ public sealed class VideoFieldsTests(SharedStore shared) : IClassFixture<SharedS
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Metadata_is_merged_as_the_RFC_says_and_a_repeated_patch_changes_nothing()
     {
         var id = await _store.UploadedAsync(_ownerId);
@@ -248,6 +249,7 @@ public sealed class VideoFieldsTests(SharedStore shared) : IClassFixture<SharedS
         ];
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [MemberData(nameof(Refused))]
     public async Task What_does_not_fit_is_refused_and_changes_nothing(string patch)
     {

@@ -27,6 +27,7 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("q=holiday", "1 3")]
     [InlineData("q=HOLIDAY+sea", "1")]
     [InlineData("q=\"the+sea\"", "1 2")]
@@ -186,6 +187,7 @@ public sealed class VideoSearchTests(SharedStore shared) : IClassFixture<SharedS
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("", "5 4 3 2 1 0")]
     [InlineData("sort=-created_at", "5 4 3 2 1 0")]
     [InlineData("sort=created_at", "0 1 2 3 4 5")]

@@ -33,6 +33,7 @@ public sealed class VideoUploadTests(SharedStore shared) : IClassFixture<SharedS
 
     /// <summary>Only parts of a long file are read. Its index can be at the end, in the middle or missing.</summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("mp4", "-qp 12")]
     [InlineData("mp4", "-qp 12 -movflags +faststart")]
     [InlineData("mkv", "-qp 12")]
@@ -190,6 +191,7 @@ public sealed class VideoUploadTests(SharedStore shared) : IClassFixture<SharedS
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_store_that_is_away_is_503_here_and_500_at_the_old_route()
     {
         await using TcpProxy proxy = new(shared.Store.Storage.Host, shared.Store.Storage.Port);

@@ -123,6 +123,7 @@ public sealed class CrashTests(Servers servers) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task An_event_that_was_published_by_a_relay_that_died_comes_again_as_the_same_event()
     {
         await DiesAsync(FaultPoint.OutboxAfterPublish, "", process => process.TryAsync(HttpMethod.Post, Requests.Stream(_id)));

@@ -79,6 +79,7 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Without_a_worker_a_broadcaster_is_let_in_all_the_same()
     {
         var id = await AwaitedAsync();

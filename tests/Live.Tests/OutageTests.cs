@@ -32,6 +32,7 @@ public sealed class OutageTests(LiveFixture live) : IClassFixture<LiveFixture>
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Health_tells_the_real_state_of_each_part()
     {
         var answer = await Poll.UntilAsync(
@@ -71,6 +72,7 @@ public sealed class OutageTests(LiveFixture live) : IClassFixture<LiveFixture>
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Without_a_database_requests_are_503_and_health_says_why()
     {
         await using var store = await live.Servers.CreateStoreAsync(Ct);

@@ -9,6 +9,7 @@ namespace Live.Tests;
 public sealed class SeveralIngestsTests(LiveFixture live) : IClassFixture<LiveFixture>
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_broadcaster_waits_for_a_worker_at_its_own_ingest_and_excludes_one_at_another()
     {
         var id = await AwaitedAsync();

@@ -120,6 +120,7 @@ public sealed class WorkflowTableTests(LiveFixture live) : IClassFixture<LiveFix
 
     /// <summary>The orchestrator makes each allowed move, and continues to an end state.</summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [MemberData(nameof(Allowed))]
     public async Task The_orchestrator_takes_every_allowed_move(WorkflowState state, StepOutcome outcome, WorkflowState next)
     {

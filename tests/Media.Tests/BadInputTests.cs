@@ -55,6 +55,7 @@ public sealed class BadInputTests
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("mp4", "+faststart")]
     [InlineData("mp4", "0")]
     [InlineData("mkv", "")]

@@ -5,6 +5,7 @@ public sealed class ColourTests
 {
     /// <summary>The expected values are what zimg, an independent library, makes of the same colour.</summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("bt2020nc", "bt2020", "smpte2084", 119, 105, 172)]
     [InlineData("bt2020nc", "bt2020", "arib-std-b67", 113, 115, 148)]
     [InlineData("bt2020nc", "bt2020", "bt709", 119, 115, 148)]

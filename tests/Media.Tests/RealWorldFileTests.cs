@@ -295,6 +295,7 @@ public sealed class RealWorldFileTests
 
     /// <summary>A title under a song, slides, a static screen. Players need a second picture to start, and load whole segments.</summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("eq(n,0)", 0, Traits = ["Ffmpeg", "Sample"])]
     [InlineData("lt(t,1)+gte(t,25)", 0, Traits = ["Category", "Long"])]
     [InlineData("lt(t,1)+between(t,10,11)", 9, Traits = ["Category", "Long"])]
@@ -404,6 +405,7 @@ public sealed class RealWorldFileTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     [Trait("Ffmpeg", "Sample")]
     public async Task Recordings_that_begin_to_count_anew_are_one_video()
     {
@@ -522,6 +524,7 @@ public sealed class RealWorldFileTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Pictures_of_many_sizes_get_the_largest()
     {
         List<byte> whole = [];

@@ -13,6 +13,7 @@ public sealed class SeekTests
 
     /// <summary>The expected positions are those of the chunks at 4 s and 6 s.</summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("at-key", "mp4", $"{H264} -g 50", 4.001, 6.001)]
     [InlineData("after-key", "mp4", $"{H264} -g 45", 3.601, 5.401)]
     [InlineData("far-from-key", "mp4", $"{H264} -g 110", 3, 5)]

@@ -14,6 +14,7 @@ public sealed class SourceRangeTests
     private long _fetched;
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("-i SOURCE -c copy")]
     [InlineData("-ss 3.2 -i SOURCE -c copy -movflags +faststart")]
     [InlineData("-i SOURCE -c copy -use_editlist 0")]
@@ -51,6 +52,7 @@ public sealed class SourceRangeTests
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Audio_is_fetched_without_the_video_unless_a_packet_reads_as_a_hole(bool hasZeros)

@@ -62,6 +62,7 @@ public sealed class StreamCopyTests
         LongRows.Except(["one second too high", "open groups", "vp9", "mp3 sound"], _recipes.Keys.Skip(8), thorough: _recipes.Keys);
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [MemberData(nameof(Fitting))]
     public async Task What_fits_is_copied_picture_by_picture(string name)
     {
@@ -79,6 +80,7 @@ public sealed class StreamCopyTests
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [MemberData(nameof(Others))]
     public async Task What_does_not_fit_is_encoded(string name)
     {
@@ -96,6 +98,7 @@ public sealed class StreamCopyTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Sound_with_a_gap_or_a_late_start_is_encoded()
     {
         var late = await Sources.GetAsync("late-audio");
@@ -107,6 +110,7 @@ public sealed class StreamCopyTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task An_edit_list_that_begins_within_a_group_is_not_copied()
     {
         var source = await SourceAsync("two seconds a group");

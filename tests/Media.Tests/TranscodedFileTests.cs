@@ -77,6 +77,7 @@ public sealed class TranscodedFileTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task An_HLS_output_plays_from_its_playlist()
     {
         var (plan, muxed, folder) = await TranscodeAsync(await Sources.GetAsync("29.97"), "libx264", "hls", 120);

@@ -6,6 +6,7 @@ namespace Media.Tests;
 public sealed class WholeVideoTests
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task The_same_source_and_settings_give_the_same_bytes()
     {
         var first = await Pipeline.OfAsync("two-tracks");

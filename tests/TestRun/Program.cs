@@ -8,12 +8,12 @@ using TestRun;
 using VideoPlatform.AppHost.Servers;
 
 const string Help = """
-    ./test [--thorough | --full | --browser | --soak | --containers | --stores | --cluster | --faults]
+    ./test [--thorough | --full | --browser | --soak | --containers | --stores | --cluster | --faults | --release]
            [--ffmpeg VERSION] [--seed N] [--coverage] [NAME ...]
 
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock.
                  Includes long ones. Those of --browser and --soak also need their option
-      --thorough runs what CI runs: more unusual sources and kills, the commands in the documents, a sample with ffmpeg 5.1,
+      --thorough runs what CI runs: the whole platform, the slower tests, the commands in the documents, a sample with ffmpeg 5.1,
                  and playback in Chromium, Firefox and WebKit
       --full     runs the long tests too; one to two hours
       --browser  runs only the web client and other players, in these browsers
@@ -22,6 +22,7 @@ const string Help = """
       --stores   runs the store tests on MinIO, Ceph, SeaweedFS and under providers' limits; PgBouncer; a failover
       --cluster  builds the images and runs the procedures of docs/administering/kubernetes.md on two nodes; needs root; about half an hour
       --faults   runs clients in the same cluster while pods, nodes and stores fail
+      --release  runs every lane on this commit, skips those that have passed on it, and ends with a table of them
       --ffmpeg VERSION  runs the media and live tests, or the named ones, with ffmpeg 5.1 or 7.1; needs micromamba
       --seed N   runs the classes in the order of an earlier run, which printed its seed at the start
       --coverage measures which lines and branches of each project the tests execute: coverage.md
@@ -133,6 +134,7 @@ ConcurrentQueue<TestAssembly> waiting = new(
     assemblies.Where(assembly =>
         lane switch
         {
+            Lane.Usual when names.Count == 0 => assembly.Name is not "EndToEnd.Tests",
             Lane.Browser => assembly.Name is "EndToEnd.Tests",
             Lane.Containers => assembly.Name is "AppHost.Tests" or "Lifecycle.Tests",
             Lane.Stores => assembly.Name is "Backup.Tests",

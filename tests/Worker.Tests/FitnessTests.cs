@@ -9,6 +9,7 @@ public sealed class FitnessTests(Servers servers) : LiveTest(servers)
     private const string Healthy = "select count(*) from workers where last_seen > now() - interval '7 s'";
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("transcoder:ffmpegPath", "/nowhere/ffmpeg", "cannot run ffmpeg")]
     [InlineData("Worker:ReserveBytes", "9000000000000000000", "its scratch disk has")]
     public async Task A_worker_that_cannot_work_is_not_in_the_pool_and_says_why(string setting, string value, string reason)
@@ -52,6 +53,7 @@ public sealed class FitnessTests(Servers servers) : LiveTest(servers)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     [Trait("Ffmpeg", "Sample")]
     public async Task A_worker_whose_ffmpeg_has_no_SRT_tells_the_owner_of_such_an_input()
     {
@@ -63,6 +65,7 @@ public sealed class FitnessTests(Servers servers) : LiveTest(servers)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_drained_worker_finishes_its_broadcast_and_claims_nothing_more()
     {
         var first = await Store.ProvisionAsync(Ingest.UrlOf("first"));

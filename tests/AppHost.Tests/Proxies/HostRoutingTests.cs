@@ -10,6 +10,7 @@ public sealed class HostRoutingTests
 {
     /// <summary>A page calls the API as the web client does. The first middleware treats headers as Azure's proxy would.</summary>
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Each_service_is_asked_by_its_own_name_and_still_knows_the_client()
     {
         var port = FreePorts.Tcp();

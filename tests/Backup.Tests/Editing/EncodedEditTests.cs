@@ -3,7 +3,7 @@ using Testing.Media;
 namespace Backup.Tests.Editing;
 
 /// <summary>Edits with a real worker, and ffmpeg as the player.</summary>
-[Trait("Category", "Long")]
+[Trait("Category", "Thorough")]
 public sealed class EncodedEditTests(Studio studio) : IClassFixture<Studio>
 {
     [Fact]

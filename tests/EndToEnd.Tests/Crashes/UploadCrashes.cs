@@ -11,7 +11,6 @@ public sealed class UploadCrashes(Platform platform)
     private static readonly TimeSpan _within = TimeSpan.FromMinutes(2);
 
     [Fact]
-    [Trait("Category", "Thorough")]
     public async Task Killed_mid_body_it_leaves_nothing_and_the_client_tries_again()
     {
         platform.Arm(FaultPoint.UploadMidBody, "kill");

@@ -5,7 +5,6 @@ namespace EndToEnd.Tests.Documents;
 public sealed class TutorialWalk(Platform platform)
 {
     [Fact]
-    [Trait("Category", "Thorough")]
     public async Task It_works_from_top_to_bottom()
     {
         await Tutorial.WalkAsync(

@@ -7,7 +7,6 @@ using EndToEnd.Tests.Live;
 namespace EndToEnd.Tests.Streaming;
 
 /// <summary>Private videos and streams on the whole platform, with the caches of the gateway, the replicas and a CDN filled.</summary>
-[Trait("Category", "Long")]
 public sealed partial class PrivateVideos(Platform platform)
 {
     private const int Viewers = 16;
@@ -20,6 +19,7 @@ public sealed partial class PrivateVideos(Platform platform)
     private IEnumerable<Uri> Servers => ((string[])["gateway", "streaming-api-1", "streaming-api-2"]).Select(platform.Address);
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_change_of_visibility_is_seen_within_60_s_at_every_server_and_cache()
     {
         using var owner = await Account.NewAsync(platform);
@@ -93,6 +93,7 @@ public sealed partial class PrivateVideos(Platform platform)
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task The_chunk_store_and_its_player_have_nothing_of_a_private_video_after_60_s()
     {
         using var owner = await Account.NewAsync(platform);

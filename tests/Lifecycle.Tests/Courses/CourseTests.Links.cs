@@ -9,6 +9,7 @@ public sealed partial class CourseTests
     private const string Password = "green leaves";
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_link_opens_its_owner_s_videos_in_the_playlist_and_its_revocation_ends_only_its_own_tokens()
     {
         var (first, later, outside) = (await ReadyAsync(), await ReadyAsync("internal"), await ReadyAsync());

@@ -10,6 +10,7 @@ namespace Lifecycle.Tests.Delivery;
 public sealed partial class DeliveryTests
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_class_behind_one_address_is_counted_exactly_by_two_replicas_of_which_one_stops()
     {
         var id = await PublishAsync("private", version: 2);

@@ -144,6 +144,7 @@ public sealed partial class ImportTests(ImportHost shared, Servers servers) : IC
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_running_import_shows_its_progress_and_a_cancellation_or_suspension_leaves_nothing()
     {
         await using FileServer server = new(async request =>

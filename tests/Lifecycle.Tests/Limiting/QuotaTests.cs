@@ -18,6 +18,7 @@ public sealed class QuotaTests(Servers servers) : IAsyncLifetime
     public ValueTask DisposeAsync() => _store.DisposeAsync();
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Of_parallel_uploads_over_two_replicas_a_quota_admits_exactly_its_number_and_tells_it_once()
     {
         var quota = Amount.Of(usual: 10, full: 100);

@@ -203,6 +203,7 @@ public sealed class RateLimitTests(Servers servers) : IAsyncLifetime
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Passwords_of_a_name_cannot_be_tried_from_many_addresses_whether_it_has_an_account_or_not(bool exists)

@@ -29,6 +29,7 @@ public sealed partial class PrometheusTests(Servers servers)
 
     /// <summary>In a process of its own, because an exporter reads the meters of all hosts in its process.</summary>
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Every_metric_of_the_rules_is_exported_at_the_metrics_port_alone()
     {
         await using var store = await servers.CreateStoreAsync(Ct);

@@ -7,6 +7,8 @@ using OpenTelemetry.Trace;
 namespace Lifecycle.Tests.Monitoring;
 
 /// <summary>Traces that Upload.Api exports to an OTLP endpoint: requests with all their consequences, but no idle polling.</summary>
+[CollectionDefinition(DisableParallelization = true)] // another test's ActivityListener would have every span of the process recorded
+[Collection(typeof(TelemetryTests))]
 public sealed class TelemetryTests(Servers servers) : IAsyncLifetime
 {
     private static readonly TimeSpan _within = TimeSpan.FromSeconds(30);

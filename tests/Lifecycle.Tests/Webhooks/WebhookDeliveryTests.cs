@@ -20,6 +20,7 @@ public sealed class WebhookDeliveryTests(Servers servers) : IAsyncLifetime
     public ValueTask DisposeAsync() => _store.DisposeAsync();
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_receiver_that_fails_three_times_gets_the_same_bytes_under_the_same_id_after_growing_delays()
     {
         const string Waited = """
@@ -86,6 +87,7 @@ public sealed class WebhookDeliveryTests(Servers servers) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_slow_receiver_does_not_keep_the_others_waiting()
     {
         await using var host = await StartAsync(("webhooks:maxConcurrent", "3"));
@@ -198,6 +200,7 @@ public sealed class WebhookDeliveryTests(Servers servers) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task One_success_between_failures_keeps_a_webhook_on()
     {
         await using var host = await StartAsync(("webhooks:maxRetries", "0"), ("webhooks:disableAfterFailures", "2"));

@@ -13,6 +13,7 @@ public sealed class MediaMtxTests
     private static readonly string _credential = IngestCredential.MediaMtx.Of(LiveHost.PlaySecret);
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task WHIP_needs_the_key_gives_no_other_access_and_ends_with_a_takedown()
     {
         await using var server = await MediaMtxHost.StartAsync();

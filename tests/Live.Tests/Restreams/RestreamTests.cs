@@ -16,6 +16,7 @@ public sealed partial class RestreamTests(LiveFixture live) : IClassFixture<Live
     private const string IsLive = "\"status\":\"live\"";
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Ffmpeg_receives_RTMP_and_another_server_RTMPS_beside_three_dead_targets()
     {
         var (certificate, secure, plain) = (new LoopbackCertificate(), FreePorts.Tcp(), FreePorts.Tcp());

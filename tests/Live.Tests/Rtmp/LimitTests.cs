@@ -69,6 +69,7 @@ public sealed class LimitTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_client_must_start_in_time_but_can_wait_longer_for_Live_Api()
     {
         await using var host = await IngestHost.StartAsync($"StartTimeoutSeconds={Timely.Within(2).TotalSeconds}");
@@ -95,6 +96,7 @@ public sealed class LimitTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_player_is_disconnected_when_it_no_longer_responds_to_pings()
     {
         await using var host = await IngestHost.StartAsync("PingSeconds=0.1", $"PingTimeoutSeconds={Timely.Within(2).TotalSeconds}");

@@ -11,6 +11,7 @@ public sealed class TrimTests
     private const string Tone = "aevalsrc='0.5*gte(t,3)*sin(2000*PI*t)':s=48000:d=5";
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("mp4", "-video_track_timescale 10", 2.37, 3.71, 23, 37)]
     [InlineData("mp4", "", 0, 3.5, 0, 34, Traits = ["Category", "Long"])]
     [InlineData("mp4", "", 2.1, null, 21, 49, Traits = ["Category", "Long"])]

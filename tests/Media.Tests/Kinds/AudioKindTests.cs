@@ -7,6 +7,7 @@ namespace Media.Tests.Kinds;
 public sealed class AudioKindTests
 {
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("mp3", "mp3", "-ac 1", "-ac 2")]
     [InlineData("ogg", "ogg", "-c:a vorbis -strict -2 -ac 2", "-c:a vorbis -strict -2 -ac 2")]
     [InlineData("ac3", "mkv", "-ac 2", "-ac 6")]
@@ -38,6 +39,7 @@ public sealed class AudioKindTests
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("mp3", "mp3")]
     [InlineData("ac3", "ts")]
     [InlineData("ac3", "mkv", Traits = ["Category", "Long"])]
@@ -58,6 +60,7 @@ public sealed class AudioKindTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Segments_that_were_offered_before_a_change_are_whole_and_keep_their_files()
     {
         var source = await JoinAsync(await MakeAsync("ac3", "-ac 1", Tones(3.5, 440)), await MakeAsync("ac3", "-ac 2", Tones(2, 440)));

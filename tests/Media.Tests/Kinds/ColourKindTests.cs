@@ -7,6 +7,7 @@ public sealed class ColourKindTests
 {
     /// <summary>In P3, (100, 189, 84) is about (48, 192, 64) of BT.709.</summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("1280x536", "30C040", "bt709", "unknown:color_primaries=unknown")]
     [InlineData("64x48", "64BD54", "bt601", "smpte170m:color_primaries=smpte432")]
     [InlineData("64x48", "64BD54", "bt2020", "bt2020nc:color_primaries=smpte432", Traits = ["Category", "Long"])]
@@ -24,6 +25,7 @@ public sealed class ColourKindTests
 
     /// <param name="displayPeak">In 0.0001 cd/m².</param>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("mp4", 1000, 0, Traits = ["Ffmpeg", "Sample"])]
     [InlineData("mkv", 10_000_000, 1, Traits = ["Category", "Long"])]
     public async Task An_impossible_HDR_peak_is_ignored_and_no_HDR_box_is_passed_on(string container, uint displayPeak, uint contentPeak)
@@ -36,6 +38,7 @@ public sealed class ColourKindTests
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("mp3", "mjpeg")]
     [InlineData("m4a", "png -pix_fmt rgba", Traits = ["Category", "Long"])]
     [InlineData("flac", "png", Traits = ["Category", "Long"])]

@@ -102,6 +102,7 @@ public sealed class GeometryKindTests
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("mp4")]
     [InlineData("ts", Traits = ["Category", "Long"])]
     public async Task A_rotation_within_the_stream_holds_for_all_frames(string container)

@@ -11,6 +11,7 @@ namespace Media.Tests.Live;
 public sealed class Av1AndOpusTests
 {
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("av1", 20, Traits = ["Ffmpeg", "Sample"])]
     [InlineData("av1", 0, Traits = ["Ffmpeg", "Sample"])]
     [InlineData("h264", 60, Traits = ["Ffmpeg", "Sample"])]

@@ -9,6 +9,7 @@ public sealed class PassthroughTests
 {
     /// <summary>The extra key frames are scene cuts. The first is too early to begin a segment.</summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("60", true, 0, Traits = ["Ffmpeg", "Sample"])]
     [InlineData("25", false, 0)]
     [InlineData("30", true, LiveBudget.MaxCutbacks)]
@@ -58,6 +59,7 @@ public sealed class PassthroughTests
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("10")]
     [InlineData("20")]
     [InlineData("25")]
@@ -80,6 +82,7 @@ public sealed class PassthroughTests
 
     /// <summary>Such key frame distances come from scene cuts, and the jitter from browsers.</summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("30", 21, 3, "PTS")]
     [InlineData("30", 41, 0, "PTS")]
     [InlineData("25", 17, 2, "PTS")]
@@ -108,6 +111,7 @@ public sealed class PassthroughTests
     }
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("-g", "75")]
     [InlineData("-r", "5")]
     [InlineData("-x264-params", "open_gop=1:bframes=3")]

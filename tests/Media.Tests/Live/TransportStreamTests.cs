@@ -110,6 +110,7 @@ public sealed class TransportStreamTests
 
     /// <summary>The platform cannot generate silence for these codecs, so it passes them to ffmpeg unchanged.</summary>
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task What_the_rule_does_not_know_is_shown_as_it_came()
     {
         var source = await File.ReadAllBytesAsync(

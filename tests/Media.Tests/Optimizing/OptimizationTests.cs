@@ -20,6 +20,7 @@ public sealed class OptimizationTests
     });
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Each_new_rendition_is_smaller_and_has_the_quality_that_is_reported()
     {
         var (job, video) = await _plain.Value;

@@ -16,6 +16,7 @@ public sealed class AudioPartTests
 
     /// <param name="maxShiftMs">How inexact the source's timestamps are.</param>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("mkv", "-c:a flac", 2)]
     [InlineData("mp4", "-c:a aac", 0, Traits = ["Category", "Long"])]
     [InlineData("mp4", "-c:a aac -ar 32000 -output_ts_offset 7", 1, Traits = ["Category", "Long"])]

@@ -11,6 +11,7 @@ public sealed class SampleTimingTests
     );
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("5", 0, false)]
     [InlineData("24", 7500, true, Traits = ["Ffmpeg", "Sample"])]
     [InlineData("30000/1001", 6006, true)]
@@ -43,6 +44,7 @@ public sealed class SampleTimingTests
 
     /// <summary>GStreamer ignores edit lists, so it plays everything a little later.</summary>
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task GStreamer_keeps_audio_and_video_together()
     {
         var video = await Pipeline.RunAsync(await Flashes.MakeAsync("24"), _streaming with { Ladder = [new(180, 600)] });
@@ -73,6 +75,7 @@ public sealed class SampleTimingTests
     /// finds a later key frame, because that is decoded early.
     /// </summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData(0, "mkv")]
     [InlineData(8, "mkv")]
     [InlineData(0, "mp4", Traits = ["Ffmpeg", "Sample"])]

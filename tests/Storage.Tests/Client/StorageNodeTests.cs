@@ -7,6 +7,7 @@ namespace Storage.Tests.Client;
 public sealed class StorageNodeTests
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_video_on_storage_nodes_plays_on_when_one_of_them_is_stopped()
     {
         await using var platform = await TestPlatform.StartAsync(new ScaledTime(10), TestPlatform.Buffered);

@@ -188,6 +188,7 @@ public sealed class StreamJoinerTests
             }));
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public void Any_bytes_are_joined_without_a_change_of_their_length() => FsCheck.Check.One(_config, Prop.ForAll(BoxLike(), bytes =>
             {
                 StreamJoiner joiner = new();

@@ -43,6 +43,7 @@ public sealed class SurvivalTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_chunk_that_one_node_gives_wrong_comes_from_another()
     {
         await using var platform = await TestPlatform.StartAsync();
@@ -124,6 +125,7 @@ public sealed class SurvivalTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Coded_chunks_play_with_two_fragments_lost()
     {
         await using var platform = await TestPlatform.StartAsync(new ScaledTime(10), TestPlatform.Buffered);
@@ -137,6 +139,7 @@ public sealed class SurvivalTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_playback_is_in_real_time_and_keeps_no_more_than_its_target()
     {
         await using var platform = await TestPlatform.StartAsync(new ScaledTime(10));

@@ -31,11 +31,13 @@ public sealed class ConsensusSafetyTests
 
     /// <summary>Uses its own thread, because servers of parallel tests need the thread pool.</summary>
     [Fact]
+    [Trait("Category", "Thorough")]
     [Trait("Category", "Background")]
     public Task Every_schedule_chooses_one_value() =>
         Task.Factory.StartNew(() => AssertSafe(_schedules), Ct, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData(Mutation.PromiseIsNotDurable)]
     [InlineData(Mutation.AcceptsBelowThePromise)]
     [InlineData(Mutation.HidesWhatIsAccepted)]

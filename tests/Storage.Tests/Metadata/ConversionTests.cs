@@ -9,6 +9,7 @@ public sealed class ConversionTests(Servers servers)
     private static readonly byte[] _bytes = [.. Enumerable.Range(0, 100_000).Select(i => (byte)(i * 31))];
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task An_active_video_is_coded_while_few_watch_it_and_replicated_again_when_many_do()
     {
         await using var host = await StartAsync(("Metadata:RemovalGraceSeconds", "3")); // for reads of the old placement

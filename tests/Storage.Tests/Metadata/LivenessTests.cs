@@ -7,6 +7,7 @@ public sealed class LivenessTests(Servers servers)
     private static readonly (string, string) _neverDown = ("Metadata:DownAfterSeconds", "3600");
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_node_that_only_registered_stays_alive_by_probes_and_goes_down_by_way_of_degraded()
     {
         await using var host = await MetadataHost.StartAsync(servers, Ct, ("Metadata:DegradedAfterSeconds", "2"), _neverDown);

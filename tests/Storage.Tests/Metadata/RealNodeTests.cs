@@ -9,6 +9,7 @@ public sealed class RealNodeTests(Servers servers)
     private static readonly TimeSpan _withinAMinute = TimeSpan.FromMinutes(1);
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_node_that_lost_its_folder_has_its_chunks_and_fragments_again_within_a_minute()
     {
         await using var host = await MetadataHost.StartAsync(servers, Ct);

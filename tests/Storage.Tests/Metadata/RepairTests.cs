@@ -8,6 +8,7 @@ public sealed class RepairTests(Servers servers)
     private static readonly TimeSpan _withinAMinute = TimeSpan.FromMinutes(1);
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Replicas_of_a_node_that_died_are_made_elsewhere_and_its_own_are_removed_when_it_is_back()
     {
         await using var host = await MetadataHost.StartAsync(servers, Ct, MetadataHost.QuickDeath);
@@ -143,6 +144,7 @@ public sealed class RepairTests(Servers servers)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_deleted_videos_chunks_are_removed_from_every_node_also_from_one_that_is_away()
     {
         await using var host = await MetadataHost.StartAsync(servers, Ct);

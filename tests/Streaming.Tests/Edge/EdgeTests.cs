@@ -18,6 +18,7 @@ public sealed class EdgeTests(Stack stack) : IClassFixture<Stack>
     private static readonly TimeSpan _soon = TimeSpan.FromSeconds(20);
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Segments_of_an_edge_copy_come_from_the_nodes_byte_for_byte(bool isCoded)

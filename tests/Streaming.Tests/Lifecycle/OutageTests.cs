@@ -7,6 +7,7 @@ namespace Streaming.Tests.Lifecycle;
 public sealed class OutageTests(Stack stack) : IClassFixture<Stack>
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task With_all_stores_away_cached_videos_play_on_and_others_answer_503()
     {
         var cached = await stack.Library.ReadyAsync();

@@ -7,6 +7,7 @@ namespace Streaming.Tests.Live;
 public sealed class LiveOutageTests(LiveStack stack) : IClassFixture<LiveStack>
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Without_the_database_the_last_playlist_is_shown_for_six_seconds_and_segments_for_longer()
     {
         var broadcast = await stack.BeginAsync();

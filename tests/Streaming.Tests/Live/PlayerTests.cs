@@ -29,6 +29,7 @@ public sealed class PlayerTests(LiveStack stack) : IClassFixture<LiveStack>
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_player_goes_on_over_a_discontinuity()
     {
         var broadcast = await stack.BeginAsync();

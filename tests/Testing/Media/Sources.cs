@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Testing.Media;
 
-/// <summary>Generated source videos. Each is created once per run.</summary>
+/// <summary>Generated source videos. Each process gets its own copies of those in <see cref="GeneratedFiles"/>.</summary>
 public static class Sources
 {
     private static readonly Lazy<string> _folder = new(() =>
@@ -155,13 +155,13 @@ public static class Sources
         }
     }
 
-    /// <summary>Makes a file with ffmpeg, once per run for the same arguments.</summary>
+    /// <summary>Makes a file with ffmpeg, once for the same arguments.</summary>
     public static Task<string> MakeAsync(string name, string extension, IEnumerable<string> arguments)
     {
         var list = arguments.ToList();
         return _made
             .GetOrAdd($"{name}.{extension} {string.Join(' ', list)}", _ =>
-                new(() => EncodeAsync(Path.Combine(NewFolder(name), $"{name}.{extension}"), list))
+                new(() => GeneratedFiles.MakeAsync(Path.Combine(NewFolder(name), $"{name}.{extension}"), list))
             )
             .Value;
     }
@@ -231,11 +231,5 @@ public static class Sources
         var moov = content.AsSpan(content.AsSpan().LastIndexOf("moov"u8));
         Convert.FromHexString("00000000FFFF0000000000000001000000000000").CopyTo(moov[(moov.IndexOf("tkhd"u8) + 44)..]);
         return await WriteAsync(content, "mp4");
-    }
-
-    private static async Task<string> EncodeAsync(string path, IEnumerable<string> arguments)
-    {
-        await Tool.CheckedAsync("ffmpeg", [.. "-hide_banner -v error -nostdin -y".Split(' '), .. arguments, path]);
-        return path;
     }
 }

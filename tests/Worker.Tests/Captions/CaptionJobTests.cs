@@ -13,6 +13,7 @@ public sealed class CaptionJobTests(TranscribingWorker worker) : IClassFixture<T
     private readonly CaptionJobs _jobs = new(worker.Store.Database);
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("mkv", "srt -output_ts_offset 7")]
     [InlineData("mkv", "ass", Traits = ["Category", "Long"])]
     [InlineData("mkv", "webvtt", Traits = ["Category", "Long"])]
@@ -74,6 +75,7 @@ public sealed class CaptionJobTests(TranscribingWorker worker) : IClassFixture<T
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Long_audio_is_sent_in_pieces_that_end_in_pauses_and_a_failure_repeats_only_one()
     {
         var video = await TonesAsync(10);

@@ -6,6 +6,7 @@ namespace Worker.Tests.Live;
 public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_broadcast_is_listed_in_segments_of_two_seconds_and_becomes_a_video()
     {
         var id = await ProvisionAsync();
@@ -98,7 +99,7 @@ public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
     }
 
     [Fact]
-    [Trait("Category", "Long")]
+    [Trait("Category", "Thorough")]
     public async Task When_the_worker_is_killed_another_goes_on_within_ten_seconds()
     {
         var id = await ProvisionAsync();

@@ -126,6 +126,7 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     [Trait("Ffmpeg", "Sample")]
     public async Task A_certificate_is_verified_by_its_authority_and_its_name()
     {

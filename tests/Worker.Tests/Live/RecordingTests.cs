@@ -32,6 +32,7 @@ public sealed class RecordingTests(Servers servers)
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_recording_with_a_missing_piece_spends_an_attempt_and_becomes_no_video()
     {
         await using var store = await servers.CreateStoreAsync(Ct);

@@ -15,6 +15,7 @@ public sealed class InterruptedTaskTests(Servers servers) : IAsyncLifetime
     public ValueTask DisposeAsync() => _store.DisposeAsync();
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_worker_that_is_asked_to_stop_releases_its_task()
     {
         await using var worker = await BusyWorkerAsync();

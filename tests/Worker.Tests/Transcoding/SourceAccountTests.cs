@@ -7,6 +7,7 @@ namespace Worker.Tests.Transcoding;
 public sealed class SourceAccountTests(Servers servers)
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_podcast_is_stored_with_its_cover_its_chapters_and_its_warning()
     {
         // After the MP3 encoder's delay, within which all chapters would begin at 0.

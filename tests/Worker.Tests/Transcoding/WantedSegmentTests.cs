@@ -13,7 +13,7 @@ public sealed class WantedSegmentTests(Servers servers)
     private static readonly TimeSpan _patience = Timely.Within(120);
 
     [Fact]
-    [Trait("Category", "Long")]
+    [Trait("Category", "Thorough")]
     public async Task A_full_worker_makes_what_a_viewer_waits_for_and_the_finished_version_has_these_objects()
     {
         var source = await Sources.ClipAsync(

@@ -24,6 +24,7 @@ public sealed class KillTests : IDisposable
     private int _next;
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Every_answered_put_deletion_and_promise_outlives_every_kill()
     {
         var port = FreePorts.Tcp();
@@ -72,6 +73,7 @@ public sealed class KillTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_second_process_on_the_folder_ends_and_says_why()
     {
         await using var first = await NodeProcess.StartAsync(_folder, FreePorts.Tcp(), _client);
