@@ -99,7 +99,7 @@ internal static class SearchBench
         await RunAsync(
             """
             insert into video_words select id, owner_id, setweight(to_tsvector('simple', title), 'A')
-                || to_tsvector('simple', description) || array_to_tsvector(array['=2', '@' || owner_id, '+' || visibility])
+                || to_tsvector('simple', description) || array_to_tsvector(array['+' || privacy])
             from videos where owner_id = $1
             """,
             ownerId

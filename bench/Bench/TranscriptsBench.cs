@@ -91,7 +91,7 @@ internal static class TranscriptsBench
             select id, 'READY', 'video.mp4', owner, concat_ws(' ', title, case side when 0 then sought end), 1000000
             from made join tracks using (copy);
             insert into video_words select id, owner_id,
-                setweight(to_tsvector('simple', title), 'A') || array_to_tsvector(array['=2', '+' || visibility]) from videos;
+                setweight(to_tsvector('simple', title), 'A') || array_to_tsvector(array['+' || privacy]) from videos;
             insert into captions select id, 'en', 'English', 'owner', 0, now(), '{}', '{}', '{}', '{}' from made where side = 1;
             insert into spoken_words select id, 'en', owner, words || sought::tsvector from made join tracks using (copy) where side = 1;
             insert into spoken_passages select id, 'en', ordinal, words || to_tsvector('simple', added), starts,

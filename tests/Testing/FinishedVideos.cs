@@ -24,7 +24,7 @@ public static class FinishedVideos
             insert into video_order select id, owner_id, md5(id::text), updated_at from videos;
             insert into video_words
             select id, owner_id, to_tsvector('simple', 'holiday' || case when state = 'FAILED' then ' zebra' else '' end)
-                || array_to_tsvector(array['@' || owner_id, '+' || visibility]) from videos;
+                || array_to_tsvector(array['+' || privacy]) from videos;
             delete from unindexed_videos;
             insert into jobs (id, video_id, state, version, created_at, started_at, finished_at)
             select id, id, case state when 'READY' then 'completed' else 'failed' end, 1, created_at, created_at, created_at from videos;
