@@ -8,6 +8,7 @@ namespace EndToEnd.Tests.Browser;
 public sealed class LibraryTests(Platform platform)
 {
     private const int Videos = 150;
+    private const int Batch = 5000;
 
     [Fact]
     public async Task A_long_library_scrolls_to_its_end_stays_current_and_is_changed_in_bulk()
@@ -92,8 +93,9 @@ public sealed class LibraryTests(Platform platform)
         var owner = (await account.GetAsync("/api/v1/auth/me")).GetProperty("id").GetGuid();
         while (
             await platform.Store.ExecuteAsync(
-                "delete from videos where id in (select id from videos where owner_id = $1 limit 5000)",
-                owner
+                "delete from videos where id in (select id from videos where owner_id = $1 limit $2)",
+                owner,
+                Batch
             ) > 0
         )
         {
@@ -105,16 +107,23 @@ public sealed class LibraryTests(Platform platform)
         Assert.InRange(last / first, 0, 4);
     }
 
-    /// <summary>Adds videos that need no worker.</summary>
-    private async Task FillAsync(Account account, int count = Videos) =>
-        await platform.Store.ExecuteAsync(
-            """
-            insert into videos (id, owner_id, state, file_name)
-            select (lpad(to_hex((extract(epoch from now()) * 1000)::bigint + i), 12, '0') || '7000' || '8000'
-                || substr(md5($1::text || i), 1, 12))::uuid, $1, 'FAILED', 'clip-' || i || '.mp4'
-            from generate_series(1, $2) i
-            """,
-            (await account.GetAsync("/api/v1/auth/me")).GetProperty("id").GetGuid(),
-            count
-        );
+    /// <summary>Adds videos that need no worker, in batches: one statement for 100,000 outlasts the command timeout.</summary>
+    private async Task FillAsync(Account account, int count = Videos)
+    {
+        var owner = (await account.GetAsync("/api/v1/auth/me")).GetProperty("id").GetGuid();
+        for (var added = 0; added < count; added += Batch)
+        {
+            await platform.Store.ExecuteAsync(
+                """
+                insert into videos (id, owner_id, state, file_name)
+                select (lpad(to_hex((extract(epoch from now()) * 1000)::bigint + i), 12, '0') || '7000' || '8000'
+                    || substr(md5($1::text || i), 1, 12))::uuid, $1, 'FAILED', 'clip-' || i || '.mp4'
+                from generate_series($2, $3) i
+                """,
+                owner,
+                added + 1,
+                Math.Min(added + Batch, count)
+            );
+        }
+    }
 }
