@@ -9,7 +9,10 @@ const isWebKitGtk = isWebKit && navigator.userAgent.includes('Linux');
 export const canSeek = isWebKitGtk ? 'loadeddata' : 'loadedmetadata';
 
 export function webkit(video: HTMLVideoElement): void {
-  if (isWebKitGtk) keepPlaying(video);
+  if (isWebKitGtk) {
+    keepPlaying(video);
+    seekAfterFirstFrame(video);
+  }
   if (isWebKit && self.origin === 'null') attachInSandbox(video);
 }
 
@@ -29,6 +32,31 @@ function keepPlaying(video: HTMLVideoElement): void {
     const since = startedAt;
     if (performance.now() - since > withinMilliseconds) return;
     setTimeout(() => since === startedAt && video.paused && !video.ended && video.play().catch(() => {}), withinMilliseconds / 4);
+  });
+}
+
+/** hls.js does not wait for `canSeek`: in a broadcast that has just begun, it seeks within the segment whose first frame is being decoded. */
+function seekAfterFirstFrame(video: HTMLVideoElement): void {
+  let wanted: number | undefined;
+  video.addEventListener('hls', event => {
+    (event as CustomEvent<Hls>).detail.on('hlsMediaAttaching' as Events.MEDIA_ATTACHING, (_, { media }) => {
+      wanted = undefined;
+      Object.defineProperty(media, 'currentTime', {
+        configurable: true,
+        get: () => Reflect.get(HTMLMediaElement.prototype, 'currentTime', media),
+        set: (time: number) => {
+          const isDecoding = !media.seeking && media.buffered.length > 0 && media.buffered.start(0) <= media.currentTime;
+          wanted = isDecoding ? time : undefined;
+          if (!isDecoding) Reflect.set(HTMLMediaElement.prototype, 'currentTime', time, media);
+        },
+      });
+      const release = () => {
+        Reflect.deleteProperty(media, 'currentTime');
+        if (wanted !== undefined) media.currentTime = wanted;
+        wanted = undefined;
+      };
+      media.addEventListener('loadeddata', release, { once: true });
+    });
   });
 }
 

@@ -88,6 +88,32 @@ public sealed class PlaybackTests(Platform platform)
         await watcher.UntilAsync("captions().cues[0].text === 'Good morning' && video.ended");
     }
 
+    /// <summary>hls.js seeks like this in a broadcast that has just begun. WebKit hangs only now and then, hence the rounds.</summary>
+    [Fact]
+    [Trait("Category", "Browser")]
+    public async Task WebKit_ends_a_seek_that_is_asked_for_before_the_first_frame()
+    {
+        using var owner = await Account.NewAsync(platform);
+        var video = await Lectures.UploadAsync(platform, owner);
+        await using var watcher = await Watcher.OpenAsync(Engine.WebKit);
+        await watcher.GoAsync(platform, $"/watch/{video}");
+        await watcher.UntilAsync("video.readyState > 1");
+        watcher.Run(
+            """
+            video.addEventListener('hls', ({ detail: api }) => api.on('hlsBufferAppended', () => {
+              if (!window.target || !video.buffered.length) return;
+              api.media.currentTime = window.target;
+              window.target = 0;
+            }));
+            """
+        );
+        for (var round = 1; round <= 15; round++)
+        {
+            watcher.Run($"window.target = {round} / 16; video.load();");
+            await watcher.UntilAsync($"video.readyState > 1 && !video.seeking && Math.abs(video.currentTime - {round} / 16) < 0.01", 10);
+        }
+    }
+
     [Theory]
     [Trait("Category", "Browser")]
     [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
