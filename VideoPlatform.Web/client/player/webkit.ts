@@ -37,6 +37,7 @@ function keepPlaying(video: HTMLVideoElement): void {
 
 /** hls.js does not wait for `canSeek`: in a broadcast that has just begun, it seeks within the segment whose first frame is being decoded. */
 function seekAfterFirstFrame(video: HTMLVideoElement): void {
+  const skippedSeconds = 2002 / 24_000; // WebKit starts by itself across a gap of this length
   let wanted: number | undefined;
   video.addEventListener('hls', event => {
     (event as CustomEvent<Hls>).detail.on('hlsMediaAttaching' as Events.MEDIA_ATTACHING, (_, { media }) => {
@@ -45,7 +46,7 @@ function seekAfterFirstFrame(video: HTMLVideoElement): void {
         configurable: true,
         get: () => Reflect.get(HTMLMediaElement.prototype, 'currentTime', media),
         set: (time: number) => {
-          const isDecoding = !media.seeking && media.buffered.length > 0 && media.buffered.start(0) <= media.currentTime;
+          const isDecoding = !media.seeking && media.buffered.length > 0 && media.buffered.start(0) <= media.currentTime + skippedSeconds;
           wanted = isDecoding ? time : undefined;
           if (!isDecoding) Reflect.set(HTMLMediaElement.prototype, 'currentTime', time, media);
         },
