@@ -87,11 +87,11 @@ internal static class Library
     }
 
     /// <summary>Waits until a video is READY or FAILED.</summary>
-    public static Task<string> EndStateAsync(this Platform platform, Guid video, TimeSpan? within = null) =>
+    public static Task<string> EndStateAsync(this Platform platform, Guid video, TimeSpan? within = null, HttpClient? viewer = null) =>
         Poll.UntilAsync(
             async () =>
             {
-                using var answer = await platform.Http.GetAsync($"/video/{video}/status", Ct);
+                using var answer = await (viewer ?? platform.Http).GetAsync($"/video/{video}/status", Ct);
                 return answer.IsSuccessStatusCode
                     ? (await answer.JsonAsync()).GetProperty("state").GetString()!
                     : $"{(int)answer.StatusCode}"; // part of the platform is temporarily unavailable

@@ -77,7 +77,7 @@ internal sealed class TestStream(Platform platform, Account owner, string id)
     {
         await StatusAsync("COMPLETE", _completeWithin);
         var video = (await GetAsync()).GetProperty("videoId").GetGuid();
-        await platform.EndsAsync(video, "READY");
+        Assert.Equal("READY", await platform.EndStateAsync(video, viewer: owner.Http));
         return platform.ManifestOf(video);
     }
 

@@ -87,9 +87,9 @@ public sealed partial class PrivateVideos(Platform platform)
         await Task.WhenAll(Enumerable.Range(0, Viewers).Select(viewer => RequestAsync(new(viewer), [.. contents])));
 
         Assert.Equal((0, ""), await broadcaster.FinishAsync());
-        var recording = (await stream.GetAsync()).GetProperty("videoId").GetGuid();
-        await AllAreAsync([new($"{platform.ManifestOf(recording)}?token={streamToken}")], HttpStatusCode.OK);
-        await AllAreAsync([platform.ManifestOf(recording)], HttpStatusCode.NotFound);
+        var recording = await stream.RecordedAsync();
+        await AllAreAsync([new($"{recording}?token={streamToken}")], HttpStatusCode.OK);
+        await AllAreAsync([recording], HttpStatusCode.NotFound);
     }
 
     [Fact]
