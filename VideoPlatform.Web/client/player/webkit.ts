@@ -10,29 +10,50 @@ export const canSeek = isWebKitGtk ? 'loadeddata' : 'loadedmetadata';
 
 export function webkit(video: HTMLVideoElement): void {
   if (isWebKitGtk) {
-    keepPlaying(video);
+    keepSilent(video);
+    keepPausedOrPlaying(video);
     seekAfterFirstFrame(video);
   }
   if (isWebKit && self.origin === 'null') attachInSandbox(video);
 }
 
-/** WebKitGTK often pauses by itself just after it has started or resumed, and does not always go on. */
-function keepPlaying(video: HTMLVideoElement): void {
+/** A change of speed unmutes a video in WebKitGTK, which pauses it if the page may not play sound. So a muted one also has no volume. */
+function keepSilent(video: HTMLVideoElement): void {
+  const wanted = { muted: video.muted, volume: video.volume };
+  const apply = (change: object) => {
+    Object.assign(wanted, change);
+    Reflect.set(Object.getPrototypeOf(video), 'volume', wanted.muted ? 0 : wanted.volume, video);
+    Reflect.set(Object.getPrototypeOf(video), 'muted', wanted.muted, video);
+  };
+  for (const name of ['muted', 'volume'] as const) {
+    Object.defineProperty(video, name, { get: () => wanted[name], set: value => apply({ [name]: value }) });
+  }
+  apply({});
+}
+
+/** WebKitGTK often pauses by itself just after it has started, and starts again if it is paused during a seek or a change of speed. */
+function keepPausedOrPlaying(video: HTMLVideoElement): void {
   const withinMilliseconds = 1000;
-  const pause = video.pause.bind(video);
-  let startedAt = Number.NEGATIVE_INFINITY;
+  let wish = { isPaused: true, at: Number.NEGATIVE_INFINITY };
+  const isRecent = () => performance.now() - wish.at < withinMilliseconds;
+  const [play, pause] = [video.play.bind(video), video.pause.bind(video)];
+  video.play = () => {
+    wish = { isPaused: false, at: performance.now() };
+    return play();
+  };
   video.pause = () => {
-    startedAt = Number.NEGATIVE_INFINITY;
+    wish = { isPaused: true, at: performance.now() };
     pause();
   };
   video.addEventListener('playing', () => {
-    if (!video.paused) startedAt = performance.now();
+    if (!video.paused && !(wish.isPaused && isRecent())) wish = { isPaused: false, at: performance.now() };
   });
-  video.addEventListener('pause', () => {
-    const since = startedAt;
-    if (performance.now() - since > withinMilliseconds) return;
-    setTimeout(() => since === startedAt && video.paused && !video.ended && video.play().catch(() => {}), withinMilliseconds / 4);
-  });
+  const restore = () => {
+    if (video.paused === wish.isPaused || video.ended) return;
+    if (wish.isPaused) video.pause();
+    else video.play().catch(() => {});
+  };
+  for (const type of ['play', 'pause']) video.addEventListener(type, () => isRecent() && setTimeout(restore, withinMilliseconds / 4));
 }
 
 /** hls.js does not wait for `canSeek`: in a broadcast that has just begun, it seeks within the segment whose first frame is being decoded. */

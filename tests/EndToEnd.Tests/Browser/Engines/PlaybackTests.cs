@@ -88,6 +88,46 @@ public sealed class PlaybackTests(Platform platform)
         await watcher.UntilAsync("captions().cues[0].text === 'Good morning' && video.ended");
     }
 
+    /// <summary>No click precedes it, so the page may not play sound. WebKit stops for good only now and then, hence the rounds.</summary>
+    [Fact]
+    [Trait("Category", "Browser")]
+    public async Task WebKit_keeps_a_muted_video_silent_and_playing_when_its_speed_changes()
+    {
+        const string IsSilent = "video.muted && (video.nativeEl.muted || video.nativeEl.volume === 0)";
+        using var owner = await Account.NewAsync(platform);
+        var video = await Lectures.UploadAsync(platform, owner);
+        await using var watcher = await Watcher.OpenAsync(Engine.WebKit);
+        await watcher.GoAsync(platform, $"/watch/{video}");
+        await watcher.UntilAsync("video.readyState > 1");
+        watcher.Run("video.muted = true; video.play();");
+        for (var round = 1; round <= 4; round++)
+        {
+            await watcher.UntilAsync($"video.currentTime > {round} && !video.paused && {IsSilent}", 10);
+            watcher.Run($"video.playbackRate = 1 - {round} / 10;");
+        }
+
+        await watcher.UntilAsync($"video.currentTime > 5 && {IsSilent}", 10);
+        watcher.Click("media-control-bar media-mute-button");
+        await watcher.UntilAsync("!video.nativeEl.muted && video.nativeEl.volume === 1", 10);
+    }
+
+    [Fact]
+    [Trait("Category", "Browser")]
+    public async Task WebKit_stays_paused_if_it_is_paused_during_a_seek()
+    {
+        using var owner = await Account.NewAsync(platform);
+        var video = await Lectures.UploadAsync(platform, owner);
+        await using var watcher = await Watcher.OpenAsync(Engine.WebKit);
+        await watcher.GoAsync(platform, $"/watch/{video}");
+        await watcher.UntilAsync("video.readyState > 1");
+        await watcher.PlayAsync();
+
+        watcher.Run("video.currentTime = 1; setTimeout(() => { video.pause(); setTimeout(() => (window.isLater = true), 2500); });");
+
+        await watcher.UntilAsync("window.isLater");
+        Assert.True(watcher.Evaluate<bool>("video.paused && video.currentTime < 3"));
+    }
+
     /// <summary>hls.js seeks like this in a broadcast that has just begun. WebKit hangs only now and then, hence the rounds.</summary>
     [Fact]
     [Trait("Category", "Browser")]
