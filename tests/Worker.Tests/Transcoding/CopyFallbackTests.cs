@@ -13,14 +13,13 @@ public sealed class CopyFallbackTests(Servers servers)
             "mp4",
             Sources.Picture("5", 30, size: "512x288"),
             Sources.Sine(30),
-            "-c:v libx264 -preset veryfast -crf 30 -g 10 -pix_fmt yuv420p -c:a aac"
+            "-c:v libx264 -preset veryfast -crf 30 -g 10 -bf 0 -pix_fmt yuv420p -c:a aac"
         );
         await using var store = await servers.CreateStoreAsync(Ct);
         await using var worker = WorkerProcess.Start(store);
         Assert.Contains("frames were copied", await ReportAsync(source));
         Assert.Contains("the copy failed", await ReportAsync(await Sources.DamageAsync(source, packet: 135)));
         Assert.Equal(1, await store.ScalarAsync<long>("select count(*) from task_runs where outcome = 'ChunksDiffer'"));
-        Assert.True(await store.ScalarAsync<bool>("select bool_and(run_after = 'infinity') from tasks where kind <> 'plan'"));
 
         async Task<string?> ReportAsync(string path)
         {

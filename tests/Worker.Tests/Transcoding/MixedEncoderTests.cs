@@ -5,9 +5,9 @@ namespace Worker.Tests.Transcoding;
 
 public sealed class MixedEncoderTests(Servers servers)
 {
-    /// <summary>Encodes all chunks but the first in the source's time base, as release 09ba5978 does. That changes the SPS.</summary>
+    /// <summary>Encodes all chunks but the first in another profile, as a worker of another version might. That changes the SPS.</summary>
     private const string OlderEncoder = """
-        case "$*" in *" -ss "*) for each; do shift; [ "$each" = 1/90000 ] && each=1/10240; set -- "$@" "$each"; done; esac
+        case "$*" in *" -ss "*) for each; do shift; [ "$each" = high ] && each=main; set -- "$@" "$each"; done; esac
         """;
 
     [Fact]
