@@ -8,6 +8,7 @@ namespace Live.Ingest.Restreaming;
 internal sealed class RestreamedBroadcast : IAsyncDisposable
 {
     private readonly StreamHeaders _headers = new();
+    private readonly CodecWarning _warning = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _running;
     private volatile RestreamPush[] _pushes = [];
@@ -26,6 +27,7 @@ internal sealed class RestreamedBroadcast : IAsyncDisposable
         var hasPrefix = message.Type == RtmpType.Data && message.Body.Span.StartsWith(prefix);
         var tag = hasPrefix ? message with { Body = message.Body[prefix.Length..] } : message;
         _headers.Observe(tag);
+        _warning.Observe(tag);
         foreach (var push in _pushes)
         {
             push.Backlog?.Add(tag, _headers);
@@ -45,7 +47,8 @@ internal sealed class RestreamedBroadcast : IAsyncDisposable
         {
             while (true)
             {
-                if (await restreamer.SyncAsync(new(streamId, [.. ended, .. _pushes.Select(push => push.Report)]), ct) is { } orders)
+                RestreamReport[] reports = [.. ended, .. _pushes.Select(push => _warning.AddTo(push.Report))];
+                if (await restreamer.SyncAsync(new(streamId, reports), ct) is { } orders)
                 {
                     ended = await EndOthersAsync(orders);
                     _pushes = [.. _pushes, .. orders.Except(_pushes.Select(push => push.Order)).Select(restreamer.Push)];

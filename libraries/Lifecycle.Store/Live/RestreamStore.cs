@@ -8,7 +8,7 @@ public sealed record RestreamSource(string Id)
 
 /// <summary>Another server that gets the broadcasts. Its key is never shown.</summary>
 /// <param name="Status">idle, connecting, live, retrying or disabled.</param>
-/// <param name="Error">Why the last attempt failed.</param>
+/// <param name="Error">Why the last attempt failed, and a warning of codecs that the target may not take.</param>
 public sealed record RestreamTarget(Guid Id, string Name, string Url, bool Enabled, string Status, string? Error);
 
 public sealed record StoredRestream(Guid Id, string Url, byte[] EncryptedKey);

@@ -97,6 +97,24 @@ public sealed partial class RestreamTests(LiveFixture live) : IClassFixture<Live
         }
     }
 
+    [Fact]
+    public async Task The_owner_is_warned_of_codecs_that_most_services_do_not_take_while_they_are_sent()
+    {
+        await using var server = await IngestHost.StartAsync();
+        var owner = await TargetOwner.OfStreamAsync(live.Host);
+        var target = await owner.AddAsync($"rtmp://localhost:{server.Port}/live");
+        await using var ingest = await IngestAsync(Allowed);
+        using var worker = await WorkerAsync(ingest, owner);
+        using var publisher = await ingest.PublishAsync(owner.PushPath);
+
+        await owner.UntilAsync(target, $"{IsLive},\"error\":\"The audio is not AAC", () => SendAsync("1701", "91 4F707573"));
+        await owner.UntilAsync(target, $"{IsLive},\"error\":\"The video is not H.264", () => SendAsync("91 61763031", "AF01"));
+        await owner.UntilAsync(target, $"{IsLive}}}", () => SendAsync("1701", "AF01"));
+        await owner.UntilAsync(target, "The audio is not AAC", () => SendAsync("1701", "2FFF")); // MP3
+
+        Task SendAsync(string video, string audio) => publisher.SendAsync(Video(0, video), Audio(0, audio));
+    }
+
     [Theory]
     [InlineData("--webhooks:allowPrivateTargets=false", "an address that is not public")]
     [InlineData(Allowed, "certificate is not trusted")]
