@@ -46,6 +46,10 @@ public sealed class IngestOptions : IValidatableObject
     [Range(0.1, 3600, ErrorMessage = "Ingest:IdleTimeoutSeconds must be between 0.1 and 3600.")]
     public double IdleTimeoutSeconds { get; set; } = 10;
 
+    /// <summary>A publisher without audio or video for this long gives way to another one with a valid key.</summary>
+    [Range(0.1, 3600, ErrorMessage = "Ingest:ReplaceAfterSeconds must be between 0.1 and 3600.")]
+    public double ReplaceAfterSeconds { get; set; } = 2;
+
     /// <summary>A player that has sent nothing for this long gets a ping.</summary>
     [Range(0.1, 3600, ErrorMessage = "Ingest:PingSeconds must be between 0.1 and 3600.")]
     public double PingSeconds { get; set; } = 20;

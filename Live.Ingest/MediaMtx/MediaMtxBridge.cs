@@ -20,9 +20,10 @@ internal sealed partial class MediaMtxBridge(
 ) : IHostedService
 {
     private static readonly TimeSpan _retryDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan _replacedEndsWithin = TimeSpan.FromSeconds(1);
 
     private readonly Lock _gate = new();
-    private readonly List<Task> _running = [];
+    private readonly List<(string Name, Task Run)> _running = [];
 
     /// <returns>Whether the ingest has admitted the broadcaster.</returns>
     public async Task<bool> TryStartAsync(MediaMtxClient publisher, string name, string key, CancellationToken ct)
@@ -35,10 +36,18 @@ internal sealed partial class MediaMtxBridge(
             return false;
         }
 
+        Task replaced;
         lock (_gate)
         {
-            _running.RemoveAll(bridge => bridge.IsCompleted);
-            _running.Add(RunAsync(admitted, publisher, name, lifetime.ApplicationStopping));
+            _running.RemoveAll(bridge => bridge.Run.IsCompleted);
+            replaced = Task.WhenAll(_running.Where(bridge => bridge.Name == name).Select(bridge => bridge.Run));
+        }
+
+        // MediaMTX refuses this publisher while it has the silent one that the ingest has just replaced.
+        await replaced.WaitAsync(_replacedEndsWithin, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        lock (_gate)
+        {
+            _running.Add((name, RunAsync(admitted, publisher, name, lifetime.ApplicationStopping)));
         }
 
         return true;
@@ -50,7 +59,7 @@ internal sealed partial class MediaMtxBridge(
     {
         lock (_gate)
         {
-            return Task.WhenAll(_running);
+            return Task.WhenAll(_running.Select(bridge => bridge.Run));
         }
     }
 

@@ -21,6 +21,7 @@ internal sealed class RelayedStream(TimeProvider time)
     private RtmpWriter? _publisher;
     private PushBacklog _backlog = new();
     private long _endedAt;
+    private long _sentAt;
 
     /// <summary>Whether it has no client, and keeps nothing that a worker could still want.</summary>
     public bool IsUnused
@@ -37,17 +38,24 @@ internal sealed class RelayedStream(TimeProvider time)
     /// <summary>Publishers put this AMF string before their metadata. It addresses the server and is no part of the tag.</summary>
     private static ReadOnlySpan<byte> SetDataFrame => "\u0002\0\u000D@setDataFrame"u8;
 
-    /// <returns><see langword="false"/> if the stream already has a publisher.</returns>
-    public bool TryAddPublisher(RtmpWriter client)
+    /// <summary>An encoder whose network has changed connects again while its dead connection is still open, and replaces that.</summary>
+    /// <returns><see langword="false"/> if the stream has a publisher that has sent media within <paramref name="silence"/>.</returns>
+    public bool TryAddPublisher(RtmpWriter client, TimeSpan silence)
     {
         lock (_gate)
         {
-            if (_publisher is not null)
+            if (_publisher is { } old)
             {
-                return false;
+                if (time.GetElapsedTime(_sentAt) < silence)
+                {
+                    return false;
+                }
+
+                Remove(old);
+                old.Replaced?.Invoke();
             }
 
-            _publisher = client;
+            (_publisher, _sentAt) = (client, time.GetTimestamp());
             _ended.RemoveAll(push => push.SeemsRefused); // or it would be refused again, in place of this one
             SendToPlayers(ServerMessages.BroadcastStarted);
             return true;
@@ -99,7 +107,7 @@ internal sealed class RelayedStream(TimeProvider time)
     }
 
     /// <summary>Passes on a message of the publisher if it is audio, video or data.</summary>
-    public void Forward(RtmpMessage message)
+    public void Forward(RtmpWriter client, RtmpMessage message)
     {
         var (type, body) = message is { Type: RtmpType.Amf3Data, Body.Span: [0, ..] }
             ? (RtmpType.Data, message.Body[1..])
@@ -113,8 +121,15 @@ internal sealed class RelayedStream(TimeProvider time)
         RtmpMessage tag = new(type, ServerMessages.StreamId, message.Timestamp, body[prefix..]);
         lock (_gate)
         {
+            if (_publisher != client)
+            {
+                return; // it was replaced
+            }
+
+            _sentAt = type == RtmpType.Data ? _sentAt : time.GetTimestamp();
+
             // It must fit into a player's own backlog, with room for what arrives meanwhile.
-            var (isPlayed, limit) = (_players.Count > _finished.Count, _publisher?.MaxBacklogBytes * 7 / 8 ?? 0);
+            var (isPlayed, limit) = (_players.Count > _finished.Count, client.MaxBacklogBytes * 7 / 8);
             _backlog.PlayedTags += isPlayed ? 1 : 0;
             _backlog.Add(tag);
             _backlog.Trim(isPlayed ? 0 : limit - _ended.Sum(push => push.Bytes));

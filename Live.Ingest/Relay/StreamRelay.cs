@@ -4,7 +4,7 @@ using Live.Ingest.Rtmp;
 namespace Live.Ingest.Relay;
 
 /// <summary>The streams of this process, by name. A stream exists while it has a publisher, a player or a backlog.</summary>
-internal sealed class StreamRelay(TimeProvider time)
+internal sealed class StreamRelay(IOptions<IngestOptions> options, TimeProvider time)
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<string, RelayedStream> _streams = [];
@@ -16,14 +16,14 @@ internal sealed class StreamRelay(TimeProvider time)
     /// Adds a publisher after the players that are arriving. Live.Api admits a waiting broadcaster together with its worker, which would
     /// miss the first key frame if the two responses were handled in the other order.
     /// </summary>
-    /// <returns>The stream, or <see langword="null"/> if it already has a publisher.</returns>
+    /// <returns>The stream, or <see langword="null"/> if it already has a publisher that sends.</returns>
     public async Task<RelayedStream?> PublishAsync(string name, RtmpWriter client, CancellationToken ct)
     {
         await Task.WhenAll(_arriving.Where(player => player.Value == name).Select(player => player.Key)).WaitAsync(ct);
         lock (_gate)
         {
             var stream = Open(name);
-            return stream.TryAddPublisher(client) ? stream : null;
+            return stream.TryAddPublisher(client, TimeSpan.FromSeconds(options.Value.ReplaceAfterSeconds)) ? stream : null;
         }
     }
 

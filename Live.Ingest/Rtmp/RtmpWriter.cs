@@ -20,6 +20,9 @@ internal sealed class RtmpWriter(long maxBacklogBytes)
     /// <summary>Called once, if the backlog exceeds its limit. Nothing is queued afterwards, so the client never sees a gap.</summary>
     public required Action Overflowed { get; init; }
 
+    /// <summary>Called if another publisher takes over the client's stream.</summary>
+    public Action? Replaced { get; init; }
+
     /// <summary>Called when the connection has taken audio or video.</summary>
     public Action? WroteMedia { get; set; }
 

@@ -58,6 +58,11 @@ internal sealed partial class RtmpConnectionHandler(
                 fault = "The client reads too slowly, and its backlog is full.";
                 connection.Abort();
             },
+            Replaced = () =>
+            {
+                fault = "It had stopped sending, and its broadcaster has connected again.";
+                connection.Abort();
+            },
         };
         using SessionDeadline deadline = new(writer, options.Value, time);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(deadline.Expired, lifetime.ApplicationStopping);

@@ -152,7 +152,15 @@ internal sealed class RtmpSession(
         _published = await relay.PublishAsync(claim.StreamId, writer, waiting.Token);
         _restreamed = _published is null ? null : restreamer.Start(claim.StreamId);
         _reader.MaxMessageBytes = (int)options.MaxMessageBytes;
-        deadline.ExpectMedia();
+        if (claim.WantsBacklog)
+        {
+            deadline.ExpectKeyFrame();
+        }
+        else
+        {
+            deadline.ExpectMedia();
+        }
+
         writer.Send(_published is null ? ServerMessages.AlreadyPublished : ServerMessages.PublishStarted);
         return _published is not null;
     }
@@ -181,7 +189,7 @@ internal sealed class RtmpSession(
 
     private void Forward(RtmpMessage message)
     {
-        _published?.Forward(message);
+        _published?.Forward(writer, message);
         _restreamed?.Forward(message);
         if (_published is not null && message.Type is RtmpType.Audio or RtmpType.Video)
         {

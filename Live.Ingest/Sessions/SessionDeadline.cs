@@ -23,6 +23,9 @@ internal sealed class SessionDeadline(RtmpWriter writer, IngestOptions options, 
 
     public void ExpectMedia() => Expect("audio or video", options.IdleTimeoutSeconds);
 
+    /// <summary>An SRT or WHIP push without audio has no media until its second key frame.</summary>
+    public void ExpectKeyFrame() => Expect("a key frame", 2 * options.IdleTimeoutSeconds);
+
     /// <summary>A player has nothing to send while it waits for a broadcast, so only a ping shows whether it is still there.</summary>
     public void ExpectPong()
     {

@@ -9,7 +9,7 @@ public sealed class IngestPresence(LifecycleDatabase database)
     /// <summary>After this time without media, the worker also gives up its connection.</summary>
     private static readonly TimeSpan _silentAfter = TimeSpan.FromSeconds(5);
 
-    /// <summary>Makes this the stream's ingest. A second broadcaster at the same ingest is refused there.</summary>
+    /// <summary>Makes this the stream's ingest. Between two broadcasters at the same ingest, that one decides.</summary>
     /// <returns><see langword="false"/> if a broadcaster is sending to another ingest.</returns>
     public async Task<bool> TryAddPublisherAsync(string streamId, string ingest, CancellationToken ct) =>
         await database.Source.ExecuteAsync(

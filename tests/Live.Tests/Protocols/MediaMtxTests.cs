@@ -80,6 +80,25 @@ public sealed class MediaMtxTests
         await DisconnectedAsync(server);
     }
 
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task A_push_replaces_one_whose_network_is_gone()
+    {
+        await using var server = await MediaMtxHost.StartAsync();
+        await using var ingest = await IngestHost.StartAsync([.. server.IngestSettings, "ReplaceAfterSeconds=0.1"]);
+        using var player = await ingest.PlayAsync();
+        await using var dead = await server.PushWhipAsync("show", IngestHost.Key);
+        await Pushes.NextTagsAsync(player);
+        await dead.SuspendAsync();
+        await Task.Delay(TimeSpan.FromSeconds(0.5), TimeProvider.System, Ct);
+
+        await using var again = await server.PushWhipAsync("show", IngestHost.Key);
+
+        await ingest.LoggedAsync("its broadcaster has connected again");
+        await player.ExpectAsync("NetStream.Play.UnpublishNotify");
+        await Pushes.AssertDecodesAsync(await Pushes.NextTagsAsync(player), "h264", "opus");
+    }
+
     private static async Task AssertRefusedAsync(MediaMtxHost server, IngestHost ingest, OwnProcess push)
     {
         await using (push)

@@ -1,5 +1,7 @@
+using Live.Ingest;
 using Live.Ingest.Relay;
 using Live.Ingest.Rtmp;
+using Microsoft.Extensions.Options;
 using static Live.Tests.Rtmp.Messages;
 
 namespace Live.Tests.Rtmp;
@@ -69,6 +71,49 @@ public sealed class AdmissionTests
     }
 
     [Fact]
+    public async Task A_valid_key_replaces_a_silent_publisher_and_the_worker_gets_both_pushes()
+    {
+        await using var host = await IngestHost.StartAsync("ReplaceAfterSeconds=0.1");
+        using var worker = await host.PlayAsync();
+        using var dead = await host.PublishAsync();
+        await dead.SendAsync(Video(0));
+        await dead.PingAsync();
+        await Task.Delay(TimeSpan.FromSeconds(0.2), TimeProvider.System, Ct);
+        using var stranger = await host.RequestAsync("publish", "show?key=wrong", Denied);
+        await dead.PingAsync();
+
+        using var again = await host.PublishAsync();
+        await Task.WhenAll(dead.ClosedAsync(), host.CalledAsync("publish-done"));
+        await again.SendAsync(Video(40), Command("deleteStream"));
+        await again.PingAsync();
+
+        AssertSame([Video(0)], await worker.BroadcastAsync());
+        using var reconnected = await host.PlayAsync($"{IngestHost.Path}&backlog=1");
+        AssertSame([Video(40)], await reconnected.ExpectAsync("NetStream.Play.UnpublishNotify"));
+    }
+
+    [Fact]
+    public void Only_media_keeps_a_publisher_and_one_that_was_replaced_reaches_nobody()
+    {
+        Clock time = new();
+        RelayedStream stream = new(time);
+        var (first, second, silence) = (NewClient(), NewClient(), TimeSpan.FromSeconds(2));
+        Assert.True(stream.TryAddPublisher(first, silence));
+        time.Milliseconds += 1900;
+        stream.Forward(first, Audio(0));
+        time.Milliseconds += 1900;
+        Assert.False(stream.TryAddPublisher(second, silence));
+        stream.Forward(first, Data("onTextData"));
+        time.Milliseconds += 100;
+        Assert.True(stream.TryAddPublisher(second, silence));
+
+        stream.AddPlayer(NewClient(), wantsBacklog: false);
+        stream.Forward(first, Video(0, moreBytes: 2 << 20)); // would fill the player's backlog
+        stream.Remove(first);
+        Assert.False(stream.TryAddPublisher(NewClient(), silence));
+    }
+
+    [Fact]
     public async Task Without_Live_Api_a_broadcast_continues_and_new_clients_are_refused()
     {
         await using var host = await IngestHost.StartAsync();
@@ -112,7 +157,7 @@ public sealed class AdmissionTests
     [InlineData(false)]
     public async Task A_publisher_starts_after_the_decision_about_a_player_of_its_stream(bool isAdmitted)
     {
-        StreamRelay relay = new(TimeProvider.System);
+        StreamRelay relay = new(Options.Create(new IngestOptions()), TimeProvider.System);
         TaskCompletionSource<bool> decision = new();
         var playing = relay.PlayAsync("show", NewClient(), () => decision.Task);
         var publishing = relay.PublishAsync("show", NewClient(), Ct);
@@ -121,8 +166,6 @@ public sealed class AdmissionTests
         decision.SetResult(isAdmitted);
         Assert.Equal(isAdmitted, await playing);
         Assert.NotNull(await publishing.WaitAsync(IngestHost.Within, Ct));
-
-        static RtmpWriter NewClient() => new(1 << 20) { Overflowed = () => Assert.Fail("The backlog is full.") };
     }
 
     [Fact]
@@ -133,5 +176,16 @@ public sealed class AdmissionTests
         using var publisher = await host.PublishAsync();
         host.Server.Lifetime.StopApplication();
         await Task.WhenAll(player.ClosedAsync(), publisher.ClosedAsync(), host.CalledAsync("play-done"), host.CalledAsync("publish-done"));
+    }
+
+    private static RtmpWriter NewClient() => new(1 << 20) { Overflowed = () => Assert.Fail("The backlog is full.") };
+
+    private sealed class Clock : TimeProvider
+    {
+        public long Milliseconds { get; set; }
+
+        public override long TimestampFrequency => 1000;
+
+        public override long GetTimestamp() => Milliseconds;
     }
 }

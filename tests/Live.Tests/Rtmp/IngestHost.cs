@@ -46,6 +46,7 @@ internal sealed class IngestHost : IAsyncDisposable
             "--urls=http://127.0.0.1:0",
             "--Ingest:Address=127.0.0.1",
             "--Ingest:CheckSeconds=3600",
+            "--Ingest:ReplaceAfterSeconds=3600",
             "--Logging:LogLevel:Default=Trace",
             "--Logging:Console:LogLevel:Default=None",
             .. "Start Callback Idle Ping".Split(' ').Select(name => $"--Ingest:{name}TimeoutSeconds=3600"),
