@@ -21,7 +21,7 @@ internal sealed partial class EncoderSupervisor(
 
     private readonly LoadShedding _shedding = new(broadcast.Session.IsLowLatency);
     private (TrackStart? Parameters, LivePlan Plan)? _probed;
-    private bool _mayPass = broadcast.Session.AllowsPassthrough;
+    private bool _hasFailedToPass;
     private bool _hasShown;
     private int _failures;
 
@@ -88,7 +88,8 @@ internal sealed partial class EncoderSupervisor(
             }
 
             recorder.Accept();
-            Plan = await runner.PlanAsync(_probed.Value.Plan, input, _mayPass, _shedding.Cutbacks, ct);
+            var probed = _hasFailedToPass ? _probed.Value.Plan with { PassthroughFault = Passthrough.Failed } : _probed.Value.Plan;
+            Plan = await runner.PlanAsync(probed, input, _shedding.Cutbacks, ct);
             return await runner.RunAsync(generation, Plan, work, input, recorder, ct);
         }
         finally
@@ -101,7 +102,7 @@ internal sealed partial class EncoderSupervisor(
     {
         Log.Failed(logger, broadcast.Session.StreamId, failure.Message);
         input.Complete();
-        _mayPass &= Plan is not { PassesThrough: true };
+        _hasFailedToPass |= Plan is { PassesThrough: true };
         if (generation.Number is null && ++_failures >= MaxFailures)
         {
             throw _hasShown || Plan is null
@@ -116,7 +117,8 @@ internal sealed partial class EncoderSupervisor(
         while (true)
         {
             await Task.Delay(LoadShedding.Interval, time, abandon.Token);
-            var couldPass = _mayPass && input.Guard.HasRecovered && Plan is { } plan && GenerationRunner.CanPass(plan, input);
+            var couldPass =
+                !_hasFailedToPass && input.Guard.HasRecovered && _probed is (_, { } probed) && Passthrough.IsPossible(probed, input);
             switch (_shedding.Check(generations.BacklogSeconds, input.EncodedSeconds > 0, couldPass))
             {
                 case LoadVerdict.Abandon:

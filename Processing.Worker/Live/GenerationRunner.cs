@@ -21,28 +21,16 @@ internal sealed partial class GenerationRunner(
     /// <summary>Media that can wait for the store. Beyond this the encoder is blocked, and the generation soon given up.</summary>
     private const double MaxWaitingSeconds = 12;
 
-    /// <summary>Few viewers could load more.</summary>
-    private const int MaxPassedKbps = 20_000;
-
     public async Task<LivePlan> ProbeAsync(ClaimedSession session, EncoderQueue input, string work, CancellationToken ct) =>
         LivePlan.Of(await new InputProbe(ffmpeg, time).ProbeAsync(input, work, ct)) with
         {
             IsLowLatency = session.IsLowLatency,
+            AllowsPassthrough = session.AllowsPassthrough,
             Threads = session.Slots,
         };
 
-    public static bool CanPass(LivePlan probed, EncoderQueue input) =>
-        probed is { IsPlainAvc: true, HasAudio: true }
-        && input is { Parameters: not null, Kbps: <= MaxPassedKbps }
-        && LiveLadder.HasRungBelow(probed.Picture);
-
-    public async Task<LivePlan> PlanAsync(LivePlan probed, EncoderQueue input, bool mayPass, int cutbacks, CancellationToken ct)
-    {
-        LiveBudget budget = new(options.LivePreset, probed.Threads * slots.LivePixelsPerSecond, cutbacks);
-        return mayPass && CanPass(probed, input) && await input.Guard.TryPassAsync(ct)
-            ? LiveLadder.PassedThrough(probed, input.Kbps, budget)
-            : LiveLadder.Encoded(probed, budget);
-    }
+    public Task<LivePlan> PlanAsync(LivePlan probed, EncoderQueue input, int cutbacks, CancellationToken ct) =>
+        Passthrough.PlanAsync(probed, input, new(options.LivePreset, probed.Threads * slots.LivePixelsPerSecond, cutbacks), ct);
 
     public Task ConfirmAsync(ClaimedSession session, CancellationToken ct) =>
         StoreRetry.UntilDoneAsync(within => segments.ConfirmAsync(session, within), time, ct);

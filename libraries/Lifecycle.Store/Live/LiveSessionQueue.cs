@@ -274,7 +274,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
         if (
             !await transaction.Connection.ScalarAsync<bool>(
                 """
-                select input_at <= now() - $2 and not ($2 > interval '0' and publishers > 0 and published_at > now() - interval '15 s')
+                select input_at <= now() - $2 and not ($2 > interval '0' and publishers > 0 and published_at > now() - interval '25 s')
                 from live_sessions where stream_id = $1
                 """,
                 [stream.Id, awayFor],

@@ -175,9 +175,9 @@ internal sealed class InputFeed(string url, GenerationQueue generations)
 
         if (frame.IsKey && (_queue.IsComplete || generations.WantsNext))
         {
-            var hadFault = _queue.Guard.HasInterrupted;
+            var fault = _queue.Guard.HasInterrupted ? _queue.Guard.Fault : null;
             Begin(_parameters!, frame.Decode);
-            _queue.Guard.Admits(frame, isFault: hadFault); // so that an unsteady input does not restart the encoder at each key frame
+            _queue.Guard.Admits(frame, fault); // so that an unsteady input does not restart the encoder at each key frame
         }
     }
 

@@ -29,8 +29,11 @@ internal sealed record LivePlan(PictureFormat Picture, LiveRate Rate, bool HasAu
     /// <summary>ffmpeg's name of the container that the encoder gets.</summary>
     public string InputFormat { get; init; } = "mpegts";
 
-    /// <summary>Whether players can decode the input's video as it is, and it needs no correction.</summary>
-    public bool IsPlainAvc { get; init; }
+    /// <summary>The owner's setting.</summary>
+    public bool AllowsPassthrough { get; init; } = true;
+
+    /// <summary>Tells the owner why the video is not passed through.</summary>
+    public string? PassthroughFault { get; init; }
 
     public bool IsLowLatency { get; init; }
 
@@ -76,9 +79,7 @@ internal sealed record LivePlan(PictureFormat Picture, LiveRate Rate, bool HasAu
         return new(picture, LiveRate.Of(video), input.Audio.Any(), [])
         {
             InputFormat = input.Format.FormatName == "matroska,webm" ? "matroska" : "mpegts",
-            IsPlainAvc =
-                video is { CodecName: "h264", Profile: "Constrained Baseline" or "Main" or "High", PixelFormat: "yuv420p", Rotation: 0 }
-                && picture == new PictureFormat(width, height, false, false, ColourConversion.None, picture.Colours),
+            PassthroughFault = Passthrough.FaultOf(video, picture),
         };
     }
 }

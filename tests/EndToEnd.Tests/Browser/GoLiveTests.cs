@@ -20,6 +20,11 @@ public sealed class GoLiveTests(Platform platform)
         await ShowsAsync(".studio", "You are live.");
         await owner.VideoAsync("!video.paused && video.currentTime > 1");
         await ShowsAsync("[data-refresh=state]", "Opus");
+        await owner.VideoAsync("video.currentTime > 10");
+        var health = await RealEncoders.HealthAsync(stream);
+        TestContext.Current.SendDiagnosticMessage($"{health}");
+        // A busy machine's camera drops frames.
+        Assert.True(health.GetProperty("passthrough").GetBoolean() || $"{health}".Contains("0.15 s apart"), $"{health}");
 
         await owner.PressAsync("Screen");
         await page.WaitForFunctionAsync(
@@ -30,6 +35,7 @@ public sealed class GoLiveTests(Platform platform)
         await owner.TypeAsync(page.GetByLabel("Target's key"), "unknown?key=wrong");
         await owner.PressAsync("Add the target");
         await ShowsAsync(".restreams", "NetStream.Publish.Denied");
+        await ShowsAsync(".restreams", "The audio is not AAC");
         await ShowsAsync(".studio", "You are live.");
 
         await owner.PressAsync("Stop");

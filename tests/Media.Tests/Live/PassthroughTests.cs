@@ -1,6 +1,8 @@
 using Lifecycle.Contracts.Live;
+using VideoPlatform.Media.Ffmpeg;
 using VideoPlatform.Media.Live;
 using VideoPlatform.Media.Live.Flv;
+using VideoPlatform.Media.Live.Tracks;
 
 namespace Media.Tests.Live;
 
@@ -35,7 +37,7 @@ public sealed class PassthroughTests
             LiveLadder.PassedThrough(probed with { IsLowLatency = isLow }, input.Kbps, new("ultrafast", null, cutbacks))
         );
 
-        Assert.True(plan.IsPlainAvc);
+        Assert.Null(plan.PassthroughFault);
         Assert.Equal(cutbacks == 0 ? ["280p", "240p"] : ["280p"], plan.Renditions.Select(rendition => rendition.Name));
         Assert.Equal(await HashAsync(source), await HashAsync(await EncodingTests.JoinAsync(sets, 0)));
         var lead = sets[0][0].StartSeconds; // of decoding before presentation
@@ -53,9 +55,36 @@ public sealed class PassthroughTests
             Assert.Equal(Math.Round(1.8 * plan.RateOf(rendition)), times.Count);
             Assert.Equal((EncodingTests.Behind / 1000.0) + lead + 2.2, times[0], 0.002);
         }
+    }
 
-        static Task<string> HashAsync(string path) =>
-            Tool.CheckedAsync("ffmpeg", ["-i", path, .. "-v error -an -fps_mode passthrough -enc_time_base 1/90000 -f md5 -".Split(' ')]);
+    /// <param name="types">The units that key frames begin with: 7 and 8 are the parameter sets, and 9 is a delimiter.</param>
+    [Theory]
+    [InlineData("7 8", Traits = ["Ffmpeg", "Sample"])]
+    [InlineData("9 7 8", Traits = ["Category", "Thorough"])]
+    [InlineData("8", Traits = ["Category", "Thorough"])]
+    [InlineData("7", Traits = ["Category", "Thorough"])]
+    public async Task Key_frames_that_repeat_their_parameters_are_passed_through(string types)
+    {
+        var source = await LiveSources.PushAsync("25", 3, "-s", "280x280", "-aspect", "1");
+        var tags = await FlvFiles.ReadAsync(source);
+        var record = tags.First(tag => tag is { Type: FlvTag.Picture, Body: [_, 0, ..] }).Body;
+        byte[][] units = [record[13..(13 + record[12])], record[(16 + record[12])..][..record[15 + record[12]]], [0x09, 0xF0]];
+        byte[] repeated = [.. types.Split(' ').Select(type => units[int.Parse(type) - 7]).SelectMany(WithLength)];
+        tags = tags.ConvertAll(tag =>
+            tag is { Type: FlvTag.Picture, Body: [0x17, 1, ..] }
+                ? tag with
+                {
+                    Body = [.. tag.Body[..5], .. repeated, .. tag.Body[5..]],
+                }
+                : tag
+        );
+
+        var input = Assert.Single(await FeedAsync(tags));
+        Assert.True(await input.Guard.TryPassAsync(Ct));
+        var (_, sets) = await EncodingTests.EncodeAsync(input, probed => LiveLadder.PassedThrough(probed, 500, new("ultrafast", null)));
+        Assert.Equal(await HashAsync(source), await HashAsync(await EncodingTests.JoinAsync(sets, 0)));
+
+        static byte[] WithLength(byte[] unit) => [0, 0, 0, (byte)unit.Length, .. unit];
     }
 
     [Theory]
@@ -112,13 +141,27 @@ public sealed class PassthroughTests
 
     [Theory]
     [Trait("Category", "Thorough")]
-    [InlineData("-g", "75")]
-    [InlineData("-r", "5")]
-    [InlineData("-x264-params", "open_gop=1:bframes=3")]
-    public async Task Video_that_cannot_be_cut_as_it_is_is_encoded_from_the_start(string option, string value)
+    [InlineData("-g", "75", "key frames are more than 2 s apart")]
+    [InlineData("-r", "5", "frames were more than 0.15 s apart")]
+    [InlineData("-x264-params", "open_gop=1:bframes=3", "not IDR frames")]
+    [InlineData("-pix_fmt", "yuv422p", "8-bit 4:2:0")]
+    [InlineData("-aspect", "2", "square pixels")]
+    public async Task Video_that_breaks_a_rule_is_encoded_from_the_start_and_the_owner_reads_why(string option, string value, string why)
     {
-        var tags = await FlvFiles.ReadAsync(await LiveSources.PushAsync("25", 4, "-s", "96x54", option, value));
-        Assert.False(await Assert.Single(await FeedAsync(tags)).Guard.TryPassAsync(Ct));
+        var tags = await FlvFiles.ReadAsync(await LiveSources.PushAsync("25", 4, "-s", "280x280", "-aspect", "1", option, value));
+        var input = Assert.Single(await FeedAsync(tags));
+        var folder = FfmpegRunner.CreateWorkDir(Sources.NewFolder("live"));
+        var probed = LivePlan.Of(await new InputProbe(Pipeline.Ffmpeg, TimeProvider.System).ProbeAsync(input, folder, Ct));
+
+        Assert.Contains(why, Assert.Single(await ProblemsAsync(probed)).Message, StringComparison.Ordinal);
+        Assert.Empty(await ProblemsAsync(probed with { AllowsPassthrough = false }));
+
+        async Task<IReadOnlyList<InputProblem>> ProblemsAsync(LivePlan each)
+        {
+            var plan = await Passthrough.PlanAsync(each, input, new("ultrafast", null), Ct);
+            Assert.False(plan.PassesThrough);
+            return new InputHealth().Report(plan, null, default).Problems;
+        }
     }
 
     [Fact]
@@ -137,6 +180,7 @@ public sealed class PassthroughTests
         feed.Complete();
         var encoded = await generations.ReadAllAsync(Ct).SingleAsync(Ct);
         Assert.False(await encoded.Guard.TryPassAsync(Ct));
+        Assert.Contains("0.15 s apart", encoded.Guard.Fault, StringComparison.Ordinal);
         Assert.Equal((2.5, 2), (Math.Round(passed.Seconds, 1), Math.Round(encoded.Seconds, 1)));
         Assert.Equal(new InputFeed("rtmp://a/b", new(TimeProvider.System)).Add(bytes), recorded);
     }
@@ -181,6 +225,9 @@ public sealed class PassthroughTests
                 * Enumerable.Range(1, 100).First(_ => shedding.Check(backlog, hasOutput, couldPass: false) == verdict);
         }
     }
+
+    private static Task<string> HashAsync(string path) =>
+        Tool.CheckedAsync("ffmpeg", ["-i", path, .. "-v error -an -fps_mode passthrough -enc_time_base 1/90000 -f md5 -".Split(' ')]);
 
     private static void AssertPartLengths(List<IReadOnlyList<CutSegment>> sets) =>
         Assert.All(sets.SelectMany(set => set), cut =>

@@ -83,6 +83,17 @@ public sealed class TrackRuleTests
         );
     }
 
+    /// <summary>As over SRT and WHIP, where the ingest misses the first key frame and gets no picture before the second.</summary>
+    [Fact]
+    public async Task Announced_video_has_20_s_for_its_first_key_frame()
+    {
+        List<FlvTag> tags = [.. await PushAsync(), .. (await PushAsync()).Later(20_020)];
+
+        Assert.NotEmpty(Run(tags, new() { PictureGap = (-1, 19.5) }).Pictures);
+        var refusal = Assert.Throws<InputRefusedException>(() => Run(tags, new() { PictureGap = (-1, 22.5) }));
+        Assert.Contains("key frame interval", refusal.Message, StringComparison.Ordinal);
+    }
+
     /// <summary>Encodes such faults. Each second begins with a flash and a beep, which must stay in sync.</summary>
     [Theory]
     [InlineData("clock back")]

@@ -243,7 +243,7 @@ public sealed class SessionTests(Servers servers) : IAsyncLifetime
         Assert.False(await _queue.CompleteAsync(session, TimeSpan.FromMinutes(5), null, Ct));
         await new IngestPresence(_store.Database).TryAddPublisherAsync(id, "", Ct);
         Assert.False(await _queue.CompleteAsync(session, TimeSpan.FromSeconds(20), null, Ct)); // it is back, and its media is to come
-        await _store.ExecuteAsync("update live_sessions set published_at = now() - interval '16 s' where stream_id = $1", id);
+        await _store.ExecuteAsync("update live_sessions set published_at = now() - interval '26 s' where stream_id = $1", id);
         Assert.True(await _queue.CompleteAsync(session, TimeSpan.FromSeconds(20), null, Ct));
         Assert.Equal(["READY", "LIVE", "COMPLETE"], await ToldAsync());
         Assert.Equal("recording", await _store.SessionAsync(id, "state"));

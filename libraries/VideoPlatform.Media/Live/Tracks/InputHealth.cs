@@ -77,6 +77,10 @@ internal sealed class InputHealth
             {
                 problems.Add("The input has no audio. Viewers hear silence.");
             }
+            if (plan?.PassthroughFault is { } fault)
+            {
+                problems.Add($"The video is encoded again, at a lower quality, instead of being passed through. {fault}");
+            }
             if (_keySeconds > 5)
             {
                 problems.Add(

@@ -26,13 +26,20 @@ internal sealed class PassthroughGuard
 
     public bool HasInterrupted => _isPassing && _fault is not null;
 
+    /// <summary>The rule that was broken last, in words for the owner.</summary>
+    public string? Fault { get; private set; }
+
+    /// <param name="fault">The one that has ended the previous generation.</param>
     /// <returns>False if the generation is passed through, and must end before this frame.</returns>
-    public bool Admits(TrackFrame frame, bool isFault = false)
+    public bool Admits(TrackFrame frame, string? fault = null)
     {
         lock (_gate)
         {
-            var isLate = _key is { } key && (frame.Decode - key > MaxGop || frame.Decode - _last > MaxGap);
-            _fault = isFault || isLate || frame.IsAgain || (frame.IsKey && !HasIdrSlice(frame.Data)) ? frame.Decode : _fault;
+            if ((fault ?? FaultOf(frame)) is { } found)
+            {
+                (_fault, Fault) = (frame.Decode, found);
+            }
+
             if (_fault is not null || (frame.IsKey && _key is not null))
             {
                 _hasWholeGop.TrySetResult(_fault is null);
@@ -55,6 +62,14 @@ internal sealed class PassthroughGuard
             return _isPassing = hasWholeGop && _fault is null;
         }
     }
+
+    private string? FaultOf(TrackFrame frame) =>
+        frame.IsAgain ? "Its picture had to be repeated, because the video stopped, or the audio began late or changed its format."
+        : _key is not null && frame.Decode - _last > MaxGap
+            ? "Its frames were more than 0.15 s apart, as when the encoder drops frames or the frame rate is very low."
+        : frame.Decode - _key > MaxGop ? "Its key frames are more than 2 s apart. Set the key frame interval to 2 s."
+        : frame.IsKey && !HasIdrSlice(frame.Data) ? "Its key frames are not IDR frames. Turn off open GOPs and intra refresh."
+        : null;
 
     private static bool HasIdrSlice(ReadOnlySpan<byte> units)
     {

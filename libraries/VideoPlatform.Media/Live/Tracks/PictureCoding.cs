@@ -29,6 +29,11 @@ internal sealed class PictureCoding(bool isHevc, byte[] parameters, int lengthBy
 
     private bool IsAv1 { get; init; }
 
+    /// <summary>HEVC's video, sequence and picture parameter sets are the types 32 to 34. H.264 has the last two, as 7 and 8.</summary>
+    private ulong ParameterTypes => isHevc ? 0b111UL << 32 : 0b11UL << 7;
+
+    private ulong DelimiterType => 1UL << (isHevc ? 35 : 9);
+
     public bool IsLike(PictureCoding other) => StreamType == other.StreamType && _parameters.AsSpan().SequenceEqual(other._parameters);
 
     /// <param name="record">
@@ -80,13 +85,16 @@ internal sealed class PictureCoding(bool isHevc, byte[] parameters, int lengthBy
         MemoryStream packed = new(picture.Length + _parameters.Length + 64);
         packed.Write(_startCode);
         packed.Write(isHevc ? [0x46, 0x01, 0x50] : [0x09, 0xF0]); // a delimiter, for readers that start in the middle
-        packed.Write(isKey ? _parameters : []);
         if (lengthBytes == 0)
         {
+            packed.Write(isKey ? _parameters : []);
             packed.Write(picture);
             return packed.ToArray();
         }
 
+        // OBS and others repeat the parameter sets in each key frame. Video that has a set twice cannot be passed through.
+        var added = isKey && (TypesIn(picture) & ParameterTypes) != ParameterTypes ? _parameters : [];
+        packed.Write(added);
         while (picture.Length > lengthBytes)
         {
             if (!NalUnits.TryTake(ref picture, lengthBytes, out var unit))
@@ -94,10 +102,28 @@ internal sealed class PictureCoding(bool isHevc, byte[] parameters, int lengthBy
                 return null;
             }
 
-            packed.Write(_startCode);
-            packed.Write(unit);
+            var isAdded = (TypeOf(unit) & ParameterTypes) != 0 && added.AsSpan().IndexOf(unit) >= 0;
+            if (!isAdded && TypeOf(unit) != DelimiterType)
+            {
+                packed.Write(_startCode);
+                packed.Write(unit);
+            }
         }
 
         return packed.ToArray();
+    }
+
+    /// <returns>One bit, at the number of the unit's type.</returns>
+    private ulong TypeOf(ReadOnlySpan<byte> unit) => unit.IsEmpty ? 0 : 1UL << (isHevc ? (unit[0] >> 1) & 0x3F : unit[0] & 0x1F);
+
+    private ulong TypesIn(ReadOnlySpan<byte> picture)
+    {
+        var types = 0UL;
+        while (picture.Length > lengthBytes && NalUnits.TryTake(ref picture, lengthBytes, out var unit))
+        {
+            types |= TypeOf(unit);
+        }
+
+        return types;
     }
 }

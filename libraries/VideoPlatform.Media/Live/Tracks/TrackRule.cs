@@ -23,10 +23,8 @@ internal sealed class TrackRule
     /// <summary>How far filled-in media stays behind the running track, in case the lost one comes back.</summary>
     private const long FilledBehind = TrackClock.Second / 5;
 
-    /// <summary>How long an input can begin with sound alone if its metadata announced a picture.</summary>
-    private const long PictureWithin = 10 * TrackClock.Second;
-
-    private const long PictureUnpromisedWithin = 3 * TrackClock.Second;
+    /// <summary>How long an input can begin with sound alone, unless its metadata announced a picture.</summary>
+    private const long PictureWithin = 3 * TrackClock.Second;
 
     /// <summary>How long to wait for a key frame and its parameters.</summary>
     private const long KeyWithin = 20 * TrackClock.Second;
@@ -190,11 +188,14 @@ internal sealed class TrackRule
         _firstSound ??= at;
         if (!IsRunning)
         {
-            if (_firstPicture is null && at - _firstSound > (_isPromised ? PictureWithin : PictureUnpromisedWithin))
+            // Over SRT and WHIP, no picture at all arrives before the next key frame.
+            if (_firstPicture is null && at - _firstSound > (_isPromised ? KeyWithin : PictureWithin))
             {
                 throw new InputRefusedException(
-                    "The input has audio but no supported video. Add a video source if there is none, set the encoder to H.264, "
-                        + "and restart it."
+                    _isPromised
+                        ? "No key frame arrived within 20 s. Set the key frame interval to 2 s, and set the encoder to H.264."
+                        : "The input has audio but no supported video. Add a video source if there is none, set the encoder to H.264, "
+                            + "and restart it."
                 );
             }
 
