@@ -35,7 +35,7 @@ internal sealed record CutSegment(TrackInit Init, long Start, long Length, ReadO
 internal sealed class SegmentCutter(IReadOnlyList<TrackCutter> tracks, bool cutsParts)
 {
     /// <summary>An earlier key frame begins no segment. With the longest GOP after it, the segment still rounds to 2 s.</summary>
-    private const long MinSegmentTicks = VideoPlan.Timescale * 4 / 10;
+    public const long MinSegmentTicks = VideoPlan.Timescale * 4 / 10;
 
     private const long MaxPartTicks = (long)(VideoPlan.Timescale * LowLatency.PartSeconds);
 

@@ -117,6 +117,7 @@ public sealed class PassthroughTests
     [InlineData("25", 17, 2, "PTS")]
     [InlineData("60", 41, 2, "PTS")]
     [InlineData("12.5", 25, 0, "PTS")]
+    [InlineData("15", 34, 0, "PTS")]
     [InlineData("30", 60, 0, "PTS+random(0)*0.012/TB")]
     [InlineData("30", 45, 0, "PTS+floor(N/9)*0.1/TB")]
     public async Task Passed_through_parts_keep_Apple_s_lengths(string rate, int keyFrames, int bFrames, string times)
@@ -162,6 +163,23 @@ public sealed class PassthroughTests
             Assert.False(plan.PassesThrough);
             return new InputHealth().Report(plan, null, default).Problems;
         }
+    }
+
+    [Theory]
+    [InlineData(true, 2280)]
+    [InlineData(false, 2320)]
+    [InlineData(true, 360, 2360)]
+    [InlineData(false, 360, 2440)]
+    [InlineData(true, 400, 2680)]
+    public void A_key_frame_can_be_late_while_its_segment_rounds_to_two_seconds(bool isAdmitted, params int[] keyMilliseconds)
+    {
+        PassthroughGuard guard = new();
+        for (var at = 0; at <= keyMilliseconds[^1]; at += 40)
+        {
+            guard.Admits(new(IsPicture: true, at * 90, at * 90, at == 0 || keyMilliseconds.Contains(at), IsAgain: false, [0, 0, 1, 5]));
+        }
+
+        Assert.Equal(isAdmitted, guard.Fault is null);
     }
 
     [Fact]

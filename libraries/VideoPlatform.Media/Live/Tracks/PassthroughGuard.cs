@@ -9,6 +9,9 @@ internal sealed class PassthroughGuard
     /// <summary>Allows for a broadcaster that is one frame late.</summary>
     private const long MaxGop = TrackClock.Second * 205 / 100;
 
+    /// <summary>A browser's key frames come later than asked for. With its last frame, such a segment still rounds to 2 s.</summary>
+    private const long MaxSegment = TrackClock.Second * 230 / 100;
+
     /// <summary>Every part then has two frames.</summary>
     private const long MaxGap = TrackClock.Second * 15 / 100;
 
@@ -17,6 +20,7 @@ internal sealed class PassthroughGuard
     private readonly TaskCompletionSource<bool> _hasWholeGop = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock _gate = new();
     private long? _key;
+    private (long Decode, long Presentation)? _segment;
     private long? _fault;
     private long _last;
     private bool _isPassing;
@@ -45,6 +49,11 @@ internal sealed class PassthroughGuard
                 _hasWholeGop.TrySetResult(_fault is null);
             }
 
+            if (frame.IsKey && !(frame.Presentation - _segment?.Presentation < SegmentCutter.MinSegmentTicks))
+            {
+                _segment = (frame.Decode, frame.Presentation);
+            }
+
             (_last, _key, HasRecovered) = (frame.Decode, frame.IsKey ? frame.Decode : _key, frame.Decode - _fault > SteadyAfter);
             return !HasInterrupted;
         }
@@ -67,7 +76,8 @@ internal sealed class PassthroughGuard
         frame.IsAgain ? "Its picture had to be repeated, because the video stopped, or the audio began late or changed its format."
         : _key is not null && frame.Decode - _last > MaxGap
             ? "Its frames were more than 0.15 s apart, as when the encoder drops frames or the frame rate is very low."
-        : frame.Decode - _key > MaxGop ? "Its key frames are more than 2 s apart. Set the key frame interval to 2 s."
+        : frame.Decode - _key > MaxGop && frame.Decode - _segment?.Decode > MaxSegment
+            ? "Its key frames are more than 2 s apart. Set the key frame interval to 2 s."
         : frame.IsKey && !HasIdrSlice(frame.Data) ? "Its key frames are not IDR frames. Turn off open GOPs and intra refresh."
         : null;
 
