@@ -3,7 +3,7 @@ using Live.Ingest.Rtmp;
 
 namespace Live.Ingest.Restreaming;
 
-/// <summary>Warns of other codecs than H.264 and AAC. A target that does not take one cannot say so: it drops the track or the push.</summary>
+/// <summary>Warns of other codecs than H.264 and AAC. A target that does not take one just drops the track or the push.</summary>
 internal sealed class CodecWarning
 {
     private const string NotAac =

@@ -37,7 +37,7 @@ public sealed class RealEncoders(Platform platform)
     [InlineData("whip")]
     public Task A_push_through_MediaMTX_is_passed_through(string protocol) => PushAsync(protocol, "25", 50, "", AssertPassedThroughAsync);
 
-    /// <summary>250 frames is what x264 and NVENC do by default. The ingest misses the first key frame, so video begins after 10.4 s.</summary>
+    /// <summary>250 frames is the default of x264 and NVENC. The ingest misses the first key frame, so video begins after 10.4 s.</summary>
     [Theory]
     [Trait("Category", "Long")]
     [Trait("Category", "MediaMtx")]
