@@ -55,26 +55,22 @@ public sealed class HostileFileTests
     public async Task A_picture_that_becomes_huge_is_never_decoded()
     {
         var parts = new List<string>();
-        foreach (var (size, seconds) in ((string, string)[])[("320x240", "1"), ("9000x8000", "0.08")])
+        foreach (var (colour, size, seconds) in ((string, string, string)[])[("red", "320x240", "1"), ("blue", "9000x8000", "0.08")])
         {
             parts.Add(
                 await Sources.ClipAsync(
                     $"grows-{size}",
                     "ts",
-                    $"color=red:s={size}:r=25:d={seconds}",
+                    $"color={colour}:s={size}:r=25:d={seconds}",
                     "",
                     "-c:v libx264 -preset ultrafast -threads 1"
                 )
             );
         }
         var path = await Sources.WriteAsync([.. await File.ReadAllBytesAsync(parts[0]), .. await File.ReadAllBytesAsync(parts[1])], "ts");
-        var published = await Pipeline.RunAsync(path, Pipeline.Quick);
-        published.AssertPassed();
-        Assert.StartsWith(
-            "25 of 27 frames",
-            published.Report.Checks.Single(check => check.Name == "frame-count").Detail,
-            StringComparison.Ordinal
-        );
+        var frames = await Kinds.Frames.OfAsync(await Kinds.Clips.PublishAsync(path, "source_damaged"));
+        Assert.Equal(27, frames.Images.Length); // the last red one is repeated
+        Assert.All(Enumerable.Range(0, 27), frame => Assert.InRange(frames.At(frame)[0], 200, 255));
     }
 
     /// <summary>Changes some bytes of valid files. Each must be planned or refused permanently.</summary>

@@ -359,7 +359,7 @@ public sealed class RealWorldFileTests
         Assert.InRange(track.Segments.Sum(track.SecondsOf), 7.9, 8.1);
     }
 
-    /// <summary>AVI has no presentation times.</summary>
+    /// <summary>AVI has no presentation times. Without B-frames, MP3's delay would put a gap behind the first frame.</summary>
     [Theory]
     [InlineData("libx264", "3", Traits = ["Category", "Thorough"])]
     [InlineData("libx264", "0", Traits = ["Category", "Long"])]
@@ -378,7 +378,7 @@ public sealed class RealWorldFileTests
                 "-pix_fmt",
                 "yuv420p",
                 "-c:a",
-                "libmp3lame",
+                reordered == "0" ? "pcm_s16le" : "libmp3lame",
             ]
         );
         var published = await Pipeline.RunAsync(source, Pipeline.Quick);

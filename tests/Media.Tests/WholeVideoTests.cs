@@ -26,7 +26,7 @@ public sealed class WholeVideoTests
             Sources.Sine(8),
             "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -c:a aac"
         );
-        var video = await Pipeline.RunAsync(source, new MediaSettings { Threads = 2 });
+        var video = await Pipeline.RunAsync(source, new MediaSettings { Threads = 2, PrimesAudio = true });
         await PlayableChecks.CheckAsync(source, video);
         Assert.Equal(["1080p", "720p", "480p", "360p", "240p"], video.Catalogue.Video.Select(rendition => rendition.Name));
         Assert.Equal(["avc1.640028", "avc1.64001f"], video.Catalogue.Video.Take(2).Select(rendition => rendition.Codecs));

@@ -36,10 +36,11 @@ public sealed class AudioPartTests
         Assert.InRange(Math.Abs(EndOfTone(parts) - EndOfTone(whole)), 0, 2 + (maxShiftMs * Rate / 1000));
         if (maxShiftMs == 0)
         {
-            // The encoder's brief artefacts differ between runs, so each part is judged by its median. A shift by one sample gives 0.0036.
-            var differences = parts.Zip(whole, (one, other) => Math.Abs(one - other)).Take(21 * Rate).Chunk(6 * Rate);
-            Assert.All(differences, part => Assert.InRange(part.Order().ElementAt(part.Length / 2), 0, 0.001));
+            // The encoder's noise differs between runs, so each part must be nearer to the whole than if it were shifted by a sample.
+            Assert.All([0, 6, 12, 18], second => Assert.Equal(0, ((int[])[-1, 0, 1]).MinBy(shift => Distance(second + 1, shift))));
         }
+
+        double Distance(int second, int shift) => Enumerable.Range(second * Rate, 2 * Rate).Sum(i => Math.Abs(parts[i + shift] - whole[i]));
 
         double Roughness(float[] x) => Enumerable.Range(Rate, 20 * Rate).Max(i => Math.Abs(x[i + 1] - (factor * x[i]) + x[i - 1]));
     }
