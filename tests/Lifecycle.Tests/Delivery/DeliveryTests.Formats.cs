@@ -97,7 +97,8 @@ public sealed partial class DeliveryTests
             var stream = track is VideoRendition ? "v:0" : $"a:{audio.Count - 1}";
             Assert.Equal(track.Segments.Sum(segment => segment.Samples), expected.Count);
             Assert.Equal(expected, await PacketsAsync(dash, stream));
-            Assert.Equal(expected, await PacketsAsync(mp4, stream));
+            // Only in a file without fragments does ffmpeg mark what the edit list skips.
+            Assert.Equal(expected.Select(each => each[0] == '-' ? each.Replace(",K_", ",KD") : each), await PacketsAsync(mp4, stream));
         }
 
         await Tool.CheckedAsync(
