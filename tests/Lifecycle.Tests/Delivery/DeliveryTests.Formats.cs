@@ -16,7 +16,7 @@ public sealed partial class DeliveryTests
 
         Assert.Equal(["en", "de"], (await Tool.ProbeAsync(dash, "a", "stream_tags=language")).Distinct());
         // ffmpeg 9 can read a text track twice, however the manifest addresses it.
-        var cues = (await Tool.CheckedAsync("ffmpeg", "-v", "error", "-i", dash, "-f", "webvtt", "-")).Trim().Split("\n\n");
+        var cues = (await Tool.CheckedAsync("ffmpeg", "-v", "error", "-copyts", "-i", dash, "-f", "webvtt", "-")).Trim().Split("\n\n");
         Assert.Equal(["WEBVTT", "00:00.000 --> 00:01.500\nHello"], cues.Distinct());
         Assert.Equal(["1,eng", "0,deu"], await Tool.ProbeAsync(mp4, "a", "stream_disposition=default:stream_tags=language"));
         Assert.Equal(["6.000000,60"], await Tool.ProbeAsync(mp4, "v", "stream=duration,nb_frames"));

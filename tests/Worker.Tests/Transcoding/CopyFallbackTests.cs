@@ -18,7 +18,8 @@ public sealed class CopyFallbackTests(Servers servers)
         await using var store = await servers.CreateStoreAsync(Ct);
         await using var worker = WorkerProcess.Start(store);
         Assert.Contains("frames were copied", await ReportAsync(source));
-        Assert.Contains("the copy failed", await ReportAsync(await Sources.DamageAsync(source, packet: 135)));
+        // The last frame of a group, which the planner's samples miss.
+        Assert.Contains("the copy failed", await ReportAsync(await Sources.DamageAsync(source, packet: 139)));
         Assert.Equal(1, await store.ScalarAsync<long>("select count(*) from task_runs where outcome = 'ChunksDiffer'"));
 
         async Task<string?> ReportAsync(string path)
