@@ -82,7 +82,7 @@ public sealed class MediaMtxTests
 
     [Fact]
     [Trait("Category", "Long")]
-    public async Task A_push_replaces_one_whose_network_is_gone()
+    public async Task A_push_replaces_one_whose_network_is_unavailable()
     {
         await using var server = await MediaMtxHost.StartAsync();
         await using var ingest = await IngestHost.StartAsync([.. server.IngestSettings, "ReplaceAfterSeconds=0.1"]);

@@ -17,7 +17,7 @@ internal sealed class OwnProcess : IAsyncDisposable
         _output = Task.WhenAll(_process.StandardOutput.ReadToEndAsync(), _process.StandardError.ReadToEndAsync());
     }
 
-    /// <summary>Stops it without closing its connections, as when its network is gone.</summary>
+    /// <summary>Stops it without closing its connections, as when its network is unavailable.</summary>
     public Task SuspendAsync() => Tool.CheckedAsync("bash", "-c", $"kill -STOP {_process.Id}");
 
     /// <returns>Everything that it has printed.</returns>
