@@ -240,7 +240,7 @@ internal static class VideoRoutes
     /// <summary>Applies a merge patch. With If-Match, only to the version of the video that the client has seen.</summary>
     private static async Task<IResult> ChangeAsync(
         ManagedVideo managed,
-        JsonElement patch,
+        JsonElement? patch,
         HttpRequest request,
         VideoStore videos,
         CancellationToken ct
@@ -257,7 +257,7 @@ internal static class VideoRoutes
                     return null;
                 }
 
-                refusal = VideoPatch.Apply(patch, current.Fields, out var fields);
+                refusal = VideoPatch.Apply(patch ?? default, current.Fields, out var fields);
                 return refusal is null ? fields : null;
             },
             ct

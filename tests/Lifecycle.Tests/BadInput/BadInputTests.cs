@@ -209,6 +209,14 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
     }
 
     [Fact]
+    public async Task A_change_of_a_video_without_a_body_is_refused()
+    {
+        using var client = _host.Client((await _host.RegisterAsync(Ct)).Token);
+        using var answer = await client.PatchAsync($"/api/v1/videos/{await VideoAsync(client)}", null, Ct);
+        Assert.Equal(400, (int)answer.StatusCode);
+    }
+
+    [Fact]
     public void Every_route_of_the_service_has_its_row()
     {
         // The pages under /docs come from a package and read no input.
