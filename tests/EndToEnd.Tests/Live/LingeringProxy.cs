@@ -4,7 +4,7 @@ using System.Net.Sockets;
 
 namespace EndToEnd.Tests.Live;
 
-/// <summary>The network between an encoder and the ingest. When it changes, only the encoder learns that its connection has ended.</summary>
+/// <summary>The network between an encoder and the ingest. When it changes, only the encoder learns that its connection ended.</summary>
 internal sealed class LingeringProxy : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
