@@ -94,11 +94,8 @@ public sealed class PlaybackTests(Platform platform)
     public async Task WebKit_keeps_a_muted_video_silent_and_playing_when_its_speed_changes()
     {
         const string IsSilent = "video.muted && (video.nativeEl.muted || video.nativeEl.volume === 0)";
-        using var owner = await Account.NewAsync(platform);
-        var video = await Lectures.UploadAsync(platform, owner);
         await using var watcher = await Watcher.OpenAsync(Engine.WebKit);
-        await watcher.GoAsync(platform, $"/watch/{video}");
-        await watcher.UntilAsync("video.readyState > 1");
+        await ShowLectureAsync(watcher);
         watcher.Run("video.muted = true; video.play();");
         for (var round = 1; round <= 4; round++)
         {
@@ -115,11 +112,8 @@ public sealed class PlaybackTests(Platform platform)
     [Trait("Category", "Browser")]
     public async Task WebKit_stays_paused_if_it_is_paused_during_a_seek()
     {
-        using var owner = await Account.NewAsync(platform);
-        var video = await Lectures.UploadAsync(platform, owner);
         await using var watcher = await Watcher.OpenAsync(Engine.WebKit);
-        await watcher.GoAsync(platform, $"/watch/{video}");
-        await watcher.UntilAsync("video.readyState > 1");
+        await ShowLectureAsync(watcher);
         await watcher.PlayAsync();
 
         watcher.Run("video.currentTime = 1; setTimeout(() => { video.pause(); setTimeout(() => (window.isLater = true), 2500); });");
@@ -133,11 +127,8 @@ public sealed class PlaybackTests(Platform platform)
     [Trait("Category", "Browser")]
     public async Task WebKit_ends_a_seek_that_is_asked_for_before_the_first_frame()
     {
-        using var owner = await Account.NewAsync(platform);
-        var video = await Lectures.UploadAsync(platform, owner);
         await using var watcher = await Watcher.OpenAsync(Engine.WebKit);
-        await watcher.GoAsync(platform, $"/watch/{video}");
-        await watcher.UntilAsync("video.readyState > 1");
+        await ShowLectureAsync(watcher);
         watcher.Run(
             """
             video.addEventListener('hls', ({ detail: api }) => api.on('hlsBufferAppended', () => {
@@ -187,6 +178,14 @@ public sealed class PlaybackTests(Platform platform)
         watcher.Click("media-control-bar media-play-button");
         await watcher.UntilAsync($"video.currentTime > {pausedAt} + 1");
         Assert.True(watcher.Evaluate<double>(Behind) > 3);
+    }
+
+    /// <summary>Uploads a lecture, and waits on its page until the first frame is decoded.</summary>
+    private async Task ShowLectureAsync(Watcher watcher)
+    {
+        using var owner = await Account.NewAsync(platform);
+        await watcher.GoAsync(platform, $"/watch/{await Lectures.UploadAsync(platform, owner)}");
+        await watcher.UntilAsync("video.readyState > 1");
     }
 
     /// <summary>Starts a broadcast that is passed through, and watches it through a network that can be stopped.</summary>
