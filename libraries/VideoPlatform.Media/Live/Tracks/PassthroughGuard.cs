@@ -9,7 +9,7 @@ internal sealed class PassthroughGuard
     /// <summary>Allows for a broadcaster that is one frame late.</summary>
     private const long MaxGop = TrackClock.Second * 205 / 100;
 
-    /// <summary>A browser's key frames come later than asked for. With its last frame, such a segment still rounds to 2 s.</summary>
+    /// <summary>Allows for a key frame that is sent on request. With its last frame, such a segment still rounds to 2 s.</summary>
     private const long MaxSegment = TrackClock.Second * 230 / 100;
 
     /// <summary>Every part then has two frames.</summary>
