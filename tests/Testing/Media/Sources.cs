@@ -12,10 +12,6 @@ public static class Sources
         {
             File.SetUnixFileMode(path, (UnixFileMode)0b111_101_101);
         }
-        if (Environment.GetEnvironmentVariable("MEDIA_TESTS_KEEP") is null)
-        {
-            AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(path, recursive: true);
-        }
         return path;
     });
 
@@ -231,5 +227,19 @@ public static class Sources
         var moov = content.AsSpan(content.AsSpan().LastIndexOf("moov"u8));
         Convert.FromHexString("00000000FFFF0000000000000001000000000000").CopyTo(moov[(moov.IndexOf("tkhd"u8) + 44)..]);
         return await WriteAsync(content, "mp4");
+    }
+
+    /// <summary>
+    /// Deletes the files after an assembly's last test. That can take longer than the 10 s that xUnit allows a process to exit.
+    /// </summary>
+    public sealed class Cleanup : IDisposable
+    {
+        public void Dispose()
+        {
+            if (_folder.IsValueCreated && Environment.GetEnvironmentVariable("MEDIA_TESTS_KEEP") is null)
+            {
+                Directory.Delete(_folder.Value, recursive: true);
+            }
+        }
     }
 }
