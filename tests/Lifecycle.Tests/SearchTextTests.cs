@@ -53,6 +53,6 @@ public sealed class SearchTextTests
                 end = word.End;
             }
         };
-        Check.One(Config.QuickThrowOnFailure.WithMaxTest(Amount.Of(usual: 500, full: 20_000)).WithQuietOnSuccess(true), Prop.ForAll(holds));
+        Check.One(SeededCheck.Of(Amount.Of(usual: 500, full: 20_000)), Prop.ForAll(holds));
     }
 }

@@ -16,5 +16,8 @@ public static class RunOrder
 
     /// <summary>Two items keep their order when others are left out, so that a part of a run can be repeated.</summary>
     public static IReadOnlyCollection<T> Shuffle<T>(IEnumerable<T> items, Func<T, string> nameOf, string? seed) =>
-        [.. items.OrderBy(item => BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes($"{seed} {nameOf(item)}"))))];
+        [.. items.OrderBy(item => HashOf(seed, nameOf(item)))];
+
+    public static ulong HashOf(string? seed, string name) =>
+        BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes($"{seed} {name}")));
 }

@@ -203,7 +203,7 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
         using HttpClient http = new(handler) { BaseAddress = _host.Http.BaseAddress, Timeout = TimeSpan.FromSeconds(60) };
         Action<BadRequest> holds = request => Check(http, token, request);
         FsCheck.Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(_requestsPerRoute).WithQuietOnSuccess(true),
+            SeededCheck.Of(_requestsPerRoute, $"{method} {template}"),
             Prop.ForAll(BadRequest.Of(method, template, known), holds)
         );
     }

@@ -179,9 +179,7 @@ public sealed class RangeTests
 
     [Fact]
     public void Every_byte_belongs_to_the_chunk_that_begins_at_or_before_it() =>
-        FsCheck.Check.One(
-            Config.QuickThrowOnFailure.WithQuietOnSuccess(true),
-            Prop.ForAll(Arb.From(Gen.NonEmptyListOf(Gen.Choose(1, 50))), sizes =>
+        FsCheck.Check.One(SeededCheck.Of(100), Prop.ForAll(Arb.From(Gen.NonEmptyListOf(Gen.Choose(1, 50))), sizes =>
             {
                 StreamLayout layout = new(
                     new(
@@ -197,8 +195,7 @@ public sealed class RangeTests
                     chunk += position == layout.StartOf(chunk + 1) ? 1 : 0;
                     Assert.Equal(chunk, layout.ChunkAt(position));
                 }
-            })
-        );
+            }));
 
     private static Task<HttpResponseMessage> AskAsync(
         TestPlatform platform,

@@ -11,7 +11,7 @@ namespace Storage.Tests.Client;
 
 public sealed class StreamJoinerTests
 {
-    private static readonly Config _config = Config.QuickThrowOnFailure.WithMaxTest(2000).WithQuietOnSuccess(true);
+    private static readonly Config _config = SeededCheck.Of(2000);
 
     [Fact]
     public async Task Joined_chunks_are_the_stream_that_they_were_cut_from()

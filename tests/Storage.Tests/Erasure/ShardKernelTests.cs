@@ -50,7 +50,7 @@ public sealed class ShardKernelTests
     {
         Assert.Equal("SingleBytes", _scalar.Name);
         var seeds = Gen.Choose(0, int.MaxValue - 1).ToArbitrary();
-        Check.One(Config.QuickThrowOnFailure.WithMaxTest(500).WithQuietOnSuccess(true), Prop.ForAll(seeds, seed =>
+        Check.One(SeededCheck.Of(500), Prop.ForAll(seeds, seed =>
             {
                 Random random = new(seed);
                 var length = random.Next(1, 700);
