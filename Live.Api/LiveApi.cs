@@ -32,7 +32,7 @@ public static class LiveApi
         builder.Services.AddAccountAuthentication().AddRateLimits().AddMessageErrors();
 
         // 3. Streams and their workflow, access to the RTMP server, health.
-        builder.Services.AddStreams().AddOrchestration().AddIngest().AddHealth();
+        builder.Services.AddStreams().AddOrchestration().AddIngest().AddPushes().AddHealth();
         builder.Services.AddChannels().AddRestreams().AddValidatedOptions<PushOptions>(PushOptions.Section);
 
         var app = builder.Build();
@@ -43,6 +43,7 @@ public static class LiveApi
         app.MapStreams();
         app.MapChannels();
         app.MapIngest();
+        app.MapPushes();
         app.MapRestreams();
         app.MapHealth();
         new LiveDocument().Map(app);

@@ -4,6 +4,7 @@ using Live.Ingest.MediaMtx;
 using Live.Ingest.Relay;
 using Live.Ingest.Restreaming;
 using Live.Ingest.Sessions;
+using Live.Ingest.Spooling;
 using Live.Ingest.Tls;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
@@ -32,8 +33,9 @@ public static class IngestServer
                 options.LiveApi = builder.Configuration["LIVE_API"] ?? options.LiveApi;
             });
 
-        // 2. Live.Api decides who can publish and play; the relay connects them.
+        // 2. Live.Api decides who can publish and play; the relay connects them, and the spool keeps pushes for their recordings.
         builder.Services.AddSingleton<LiveApiCallbacks>().AddSingleton<StreamRelay>();
+        AddSpool(builder.Services, builder.Configuration["STATE_DIRECTORY"]);
 
         // 3. SRT and WHIP come from MediaMTX, and restreams go to other servers.
         builder.Services.AddValidatedOptions<RestreamOptions>(RestreamOptions.Section);
@@ -46,6 +48,21 @@ public static class IngestServer
         KeepHttpAddresses(builder.Configuration);
 
         return builder.Build().MapMediaMtx().MapDefaultEndpoints();
+    }
+
+    private static void AddSpool(IServiceCollection services, string? state)
+    {
+        services
+            .AddValidatedOptions<SpoolOptions>(SpoolOptions.Section)
+            .PostConfigure<IOptions<IngestOptions>>(
+                (spool, ingest) =>
+                    spool.Path =
+                        spool.Path.Length > 0 ? spool.Path
+                        : state is { Length: > 0 } ? Path.Combine(state, "spool")
+                        : Path.Combine(Path.GetTempPath(), $"videoplatform-spool-{ingest.Value.Port}")
+            );
+        services.AddSingleton<SpoolSpace>().AddSingleton<PushSender>().AddSingleton<Spool>();
+        services.AddHostedService(provider => provider.GetRequiredService<Spool>());
     }
 
     private static void ListenForRtmp(KestrelServerOptions kestrel)

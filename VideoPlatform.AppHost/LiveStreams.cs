@@ -89,6 +89,7 @@ internal static class LiveStreamResources
         var ingest = builder
             .AddProject<Projects.Live_Ingest>("ingest")
             .WithServiceEndpoint()
+            .WithStateVolume()
             .WithEnvironment("LIVE_API", api.GetEndpoint("http").Property(EndpointProperty.HostAndPort))
             .WithEndpoint(port: port, targetPort: port, scheme: "rtmp", name: "rtmp", env: "RTMP_PORT", isExternal: true)
             .WithUrlForEndpoint("rtmp", url => (url.Url, url.DisplayText) = ($"{url.Url}/live", "Push streams here"))

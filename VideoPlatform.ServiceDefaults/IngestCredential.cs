@@ -13,6 +13,9 @@ public sealed class IngestCredential(string purpose)
     /// <summary>For Live.Api, which responds with the keys of restream targets.</summary>
     public static IngestCredential Restreams { get; } = new("restreams");
 
+    /// <summary>For Live.Api, which then lets the ingest record a push.</summary>
+    public static IngestCredential Pushes { get; } = new("pushes");
+
     /// <summary>For reading from MediaMTX, and for its API.</summary>
     public static IngestCredential MediaMtx { get; } = new("mediamtx");
 

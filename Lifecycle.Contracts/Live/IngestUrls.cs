@@ -24,6 +24,10 @@ public sealed partial class IngestUrls(IEnumerable<string> ownUrls, IEnumerable<
     /// <summary>Whether the address is the platform's own ingest.</summary>
     public bool IsOwn(string url) => Parse(url) is { } uri && Own(uri) is not null;
 
+    /// <summary>Whether the platform's own ingest is a stream's only input.</summary>
+    public bool AreOwn(IEnumerable<IngestEndpoint> inputs) =>
+        inputs.All(input => IsOwn(input.Url) && (string.IsNullOrEmpty(input.BackupUrl) || IsOwn(input.BackupUrl)));
+
     /// <param name="url">The URL as the broadcaster sent it.</param>
     /// <param name="kept">The URL to use. For the platform's own ingest it has no query, because the query can contain the stream's
     /// key.</param>

@@ -17,6 +17,9 @@ public enum LiveSessionState
     /// <summary>The input could not be shown. The session holds no slots until the broadcaster pushes again.</summary>
     Parked,
 
+    /// <summary>A broadcaster was admitted while the pool had no slot. It is recorded, and shown when Live.Api finds one.</summary>
+    Waiting,
+
     /// <summary>The broadcast is over. Its recording is being made a video's source.</summary>
     Recording,
 
@@ -32,6 +35,7 @@ public enum LiveSessionTrigger
     LeaseExpired,
     Unusable,
     PushedAgain,
+    NoSlot,
     Ended,
     NothingRecorded,
     Recorded,
@@ -57,11 +61,18 @@ public static class LiveSessionLifecycle
                     "the orchestrator gives the stream up after 15 min"
                 ),
                 new(State.Parked, Trigger.PushedAgain, State.Reserved, "Live.Api: a broadcaster has connected", "workers poll"),
+                new(null, Trigger.NoSlot, State.Waiting, "Live.Api: a broadcaster has connected", "Live.Api polls"),
+                new(State.Parked, Trigger.NoSlot, State.Waiting, "Live.Api: a broadcaster has connected", "Live.Api polls"),
+                new(State.Waiting, Trigger.Provisioned, State.Reserved, "Live.Api: a slot is free", "workers poll"),
                 new(State.Reserved, Trigger.Ended, State.Recording, "who ends the stream, where something was recorded", "workers poll"),
                 new(State.Encoding, Trigger.Ended, State.Recording, "who ends the stream, where something was recorded", "workers poll"),
+                new(State.Parked, Trigger.Ended, State.Recording, "who ends the stream, where something was recorded", "workers poll"),
+                new(State.Waiting, Trigger.Ended, State.Recording, "who ends the stream, where something was recorded", "workers poll"),
                 new(State.Reserved, Trigger.NothingRecorded, State.Closed, "who ends the stream"),
                 new(State.Encoding, Trigger.NothingRecorded, State.Closed, "who ends the stream"),
                 new(State.Parked, Trigger.NothingRecorded, State.Closed, "who ends the stream"),
+                new(State.Waiting, Trigger.NothingRecorded, State.Closed, "who ends the stream"),
+                new(State.Recording, Trigger.NothingRecorded, State.Closed, "worker: no push has usable video"),
                 new(State.Recording, Trigger.Recorded, State.Closed, "worker", "another worker, when the lease runs out"),
                 new(State.Recording, Trigger.RecordingFailed, State.Closed, "worker, out of attempts"),
             ]

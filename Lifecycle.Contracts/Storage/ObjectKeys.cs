@@ -56,6 +56,10 @@ public static class ObjectKeys
     /// <exception cref="ArgumentException">The name could leave the prefix.</exception>
     public static string StreamOutput(string streamId, long leaseToken, string name) => $"{Stream(streamId)}{leaseToken}/{Checked(name)}";
 
+    /// <summary>A piece of a push, as FLV tags. A power cut can shorten a piece, so its length is part of the key.</summary>
+    public static string PushPiece(string streamId, int push, int index, long bytes) =>
+        $"{Stream(streamId)}push-{push}/{index:D6}-{bytes}.flv";
+
     private static string Checked(string name)
     {
         if (

@@ -13,6 +13,9 @@ internal sealed partial class IngestAuthorization(
     IngestPresence presence,
     PublisherWait wait,
     ChannelBroadcasts broadcasts,
+    StreamStore streams,
+    PushStore pushes,
+    IngestUrls urls,
     Orchestrator orchestrator,
     LifecycleDatabase database,
     IOptions<StreamOptions> options,
@@ -22,7 +25,8 @@ internal sealed partial class IngestAuthorization(
     private static readonly TimeSpan _recordWithin = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// Checks the key and that the stream has an open session, then waits until a worker plays the stream or a timeout expires.
+    /// Checks the key and that the stream has an open session, then waits until a worker plays the stream or a timeout expires. Orders
+    /// the ingest to spool the push, unless the stream has other inputs: only its worker knows which of them is on air.
     /// </summary>
     public async Task<bool> MayPublishAsync(HttpRequest request, CancellationToken ct)
     {
@@ -32,13 +36,17 @@ internal sealed partial class IngestAuthorization(
             return false;
         }
 
-        if (await StreamOfAsync(call, ct) is not { } streamId || !await HasSessionAsync(streamId, ct))
+        var canSpool = IngestCall.HasCredential(request);
+        var stream = await StreamOfAsync(call, canSpool, ct) is { } id ? await streams.FindAsync(id, ct) : null;
+        var isSpooled = canSpool && stream is not null && urls.AreOwn(stream.IngestEndpoints);
+        if (stream is not { Id: var streamId } || await OpenSessionAsync(streamId, isSpooled, ct) is not { } state)
         {
             Log.NoSession(logger, call.Name);
             return false;
         }
 
-        var end = await wait.WaitAsync(call with { StreamId = streamId }, ct);
+        call = call with { StreamId = streamId, WantsBacklog = call.WantsBacklog || state == LiveSessionState.Waiting };
+        var end = await wait.WaitAsync(call, isSpooled, ct);
         if (end == PublisherWaitEnd.PublishedElsewhere)
         {
             Log.PublishedElsewhere(logger, streamId);
@@ -48,6 +56,18 @@ internal sealed partial class IngestAuthorization(
         if (end == PublisherWaitEnd.NoWorker)
         {
             Log.NoListener(logger, streamId);
+        }
+
+        if (isSpooled)
+        {
+            if (await pushes.BeginAsync(streamId, ct) is not { } ticket)
+            {
+                Log.NoPush(logger, streamId);
+                await RecordAsync(presence.RemovePublisherAsync, call, ct);
+                return false;
+            }
+
+            request.HttpContext.Response.Headers[PushTicket.Header] = ticket.ToString();
         }
 
         Log.Connected(logger, streamId);
@@ -67,14 +87,19 @@ internal sealed partial class IngestAuthorization(
         return true;
     }
 
-    /// <summary>A channel's broadcaster must also leave if its broadcast is complete, or its key was replaced.</summary>
+    /// <summary>
+    /// A channel's broadcaster must also leave if its broadcast is complete, or its key was replaced. After a rehearsal, its ingest has
+    /// half a minute to move it to the next broadcast.
+    /// </summary>
     public async Task<bool> HasFailedAsync(HttpRequest request, CancellationToken ct) =>
         await IngestCall.ReadAsync(request, "publish_check", keys.WasIssued, ct) is { } call
         && await database.Source.ScalarAsync<bool>(
             """
-            select status = 'FAILED'
-                or id <> $2 and (status = 'COMPLETE' or not exists (select from channels where id = $2 and key_salt = $3))
-            from streams where id = $1
+            select s.id <> $2 and c.id is null
+                or (s.status = 'FAILED' or s.id <> $2 and s.status = 'COMPLETE')
+                    and (l.is_spooled and s.is_rehearsal and not c.is_rehearsal and s.ended_at > now() - interval '30 s') is not true
+            from streams s left join channels c on c.id = $2 and c.key_salt = $3 left join live_sessions l on l.stream_id = s.id
+            where s.id = $1
             """,
             [call.StreamId, call.Name, StreamKeys.SaltOf(call.Key)],
             ct
@@ -115,7 +140,7 @@ internal sealed partial class IngestAuthorization(
     }
 
     /// <returns>The stream that the key opens now. For a channel, it can be a new one.</returns>
-    private async Task<string?> StreamOfAsync(IngestCall call, CancellationToken ct)
+    private async Task<string?> StreamOfAsync(IngestCall call, bool mayWait, CancellationToken ct)
     {
         var salt = StreamKeys.SaltOf(call.Key);
         if (!ChannelIds.IsValid(call.Name))
@@ -124,7 +149,7 @@ internal sealed partial class IngestAuthorization(
             return await database.Source.ScalarAsync<string>(Current, [call.Name, salt], ct);
         }
 
-        var streamId = await broadcasts.JoinOrBeginAsync(call.Name, salt, ct);
+        var streamId = await broadcasts.JoinOrBeginAsync(call.Name, salt, mayWait, ct);
         if (streamId is not null)
         {
             await orchestrator.AdvanceAsync(streamId, ct);
@@ -133,37 +158,35 @@ internal sealed partial class IngestAuthorization(
         return streamId;
     }
 
-    private async Task<bool> HasSessionAsync(string streamId, CancellationToken ct)
+    /// <returns>The session's state, or <see langword="null"/> if it takes no broadcaster.</returns>
+    private async Task<LiveSessionState?> OpenSessionAsync(string streamId, bool mayWait, CancellationToken ct)
     {
-        var name = await database.Source.ScalarAsync<string>("select state from live_sessions where stream_id = $1", [streamId], ct);
-        if (name is null)
-        {
-            return false;
-        }
-
-        var state = LiveSessionLifecycle.Table.Parse(name);
-        if (state != LiveSessionState.Parked)
-        {
-            return LiveSessionLifecycle.HoldsSlots(state);
-        }
-
-        // The session is parked: its earlier input could not be shown, so its slots were released.
         await using var transaction = await database.BeginAsync(ct);
-        if (
-            await StreamTransitions.LockAsync(transaction, streamId, ct) is null
-            || await LiveSlots.ReserveAsync(transaction, streamId, options.Value, ct) is not { Reserved: true }
-        )
+        await StreamTransitions.LockAsync(transaction, streamId, ct);
+        var session = await StreamTransitions.LockSessionAsync(transaction, streamId, ct);
+        if (session is { State: LiveSessionState.Parked })
         {
-            Log.NoSlot(logger, streamId);
-            return false;
+            // Its earlier input could not be shown, so its slots were released.
+            if (await LiveSlots.AdmitAsync(transaction, streamId, mayWait, options.Value, ct) is not null)
+            {
+                Log.NoSlot(logger, streamId);
+                return null;
+            }
+
+            session = await StreamTransitions.LockSessionAsync(transaction, streamId, ct);
+            await transaction.CommitAsync(ct);
         }
 
-        await transaction.CommitAsync(ct);
-        return true;
+        return session?.State is { } state && (LiveSessionLifecycle.HoldsSlots(state) || (mayWait && state == LiveSessionState.Waiting))
+            ? state
+            : null;
     }
 
     private static partial class Log
     {
+        [LoggerMessage(LogLevel.Warning, "Stream {StreamId}: the broadcaster was refused; it has reconnected too often, or too late")]
+        public static partial void NoPush(ILogger logger, string streamId);
+
         [LoggerMessage(LogLevel.Warning, "Stream {StreamId}: the broadcaster was refused, because another one sends to another ingest")]
         public static partial void PublishedElsewhere(ILogger logger, string streamId);
 

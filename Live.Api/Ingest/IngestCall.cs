@@ -14,6 +14,10 @@ internal sealed record IngestCall(string Name, string Key, string StreamId, stri
     /// <summary>Whether the broadcaster cannot wait for a worker. The ingest then keeps its media until one comes.</summary>
     public bool WantsBacklog { get; init; }
 
+    /// <summary>Whether the caller is an ingest that can spool pushes.</summary>
+    public static bool HasCredential(HttpRequest request) =>
+        IngestCredential.Pushes.Matches(SecretOf(request), request.Headers[IngestCredential.Header]);
+
     /// <param name="call">The expected value of the field <c>call</c>.</param>
     /// <param name="matches">Whether a stream has a key.</param>
     /// <returns>The call, or <see langword="null"/> if the form, the key or the ingest's signature is invalid.</returns>
@@ -60,7 +64,9 @@ internal sealed record IngestCall(string Name, string Key, string StreamId, stri
         request.Headers[IngestAddressHeader.Name] switch
         {
             [] => "",
-            [{ } text] => IngestAddressHeader.Read(text, request.HttpContext.RequestServices.GetOptions<StreamOptions>().PlaySecret),
+            [{ } text] => IngestAddressHeader.Read(text, SecretOf(request)),
             _ => null,
         };
+
+    private static string SecretOf(HttpRequest request) => request.HttpContext.RequestServices.GetOptions<StreamOptions>().PlaySecret;
 }

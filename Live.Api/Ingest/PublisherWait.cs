@@ -22,10 +22,10 @@ internal sealed class PublisherWait(IngestPresence presence, TimeProvider time) 
     /// <summary>However many broadcasters wait, they leave most database connections to the API.</summary>
     private readonly SemaphoreSlim _polling = new(2);
 
-    public async Task<PublisherWaitEnd> WaitAsync(IngestCall call, CancellationToken ct)
+    public async Task<PublisherWaitEnd> WaitAsync(IngestCall call, bool isSpooled, CancellationToken ct)
     {
         var began = time.GetTimestamp();
-        if (!await UntilAsync(() => presence.TryAddPublisherAsync(call.StreamId, call.Ingest, ct), began, ct))
+        if (!await UntilAsync(() => presence.TryAddPublisherAsync(call.StreamId, call.Ingest, isSpooled, ct), began, ct))
         {
             return PublisherWaitEnd.PublishedElsewhere;
         }

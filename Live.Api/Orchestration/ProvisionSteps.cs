@@ -35,7 +35,7 @@ internal sealed class ProvisionSteps(
                 "playback_at = coalesce(playback_at, now()), entitlement = $2",
                 stream.Metadata.GetValueOrDefault(StreamMetadata.Entitlement)
             ),
-            AwaitLifecycleConfirmation => Task.FromResult(CheckConfirmation(stream)),
+            AwaitLifecycleConfirmation => CheckConfirmationAsync(transaction, stream, ct),
             PublishReadyNotification => PublishReadyAsync(transaction, stream, ct),
             RecordCompletion => SaveAsync("ready_at = coalesce(ready_at, now()), workflow_error = null"),
             HandleProvisionFailure => FailAsync(transaction, stream, notifies: true, ct),
@@ -126,15 +126,21 @@ internal sealed class ProvisionSteps(
             return StepResult.Wait(reserveAt);
         }
 
+        if (await StreamTransitions.LockSessionAsync(transaction, stream.Stream.Id, ct) is not null)
+        {
+            return StepResult.Success; // a channel's broadcast begins with its session
+        }
+
         return await LiveSlots.ReserveAsync(transaction, stream.Stream.Id, streams.Value, ct) switch
         {
             { Reserved: true } => StepResult.Success,
             { Refusal: { } refusal } => new(StepOutcome.Failure, refusal),
-            _ => StepResult.Retry("No worker is available."),
+            _ => StepResult.Retry(LiveSlots.NoWorker),
         };
     }
 
-    private StepResult CheckConfirmation(DueStream stream)
+    /// <summary>A broadcast that is being recorded does not fail for lack of a worker.</summary>
+    private async Task<StepResult> CheckConfirmationAsync(LifecycleTransaction transaction, DueStream stream, CancellationToken ct)
     {
         var end = stream.EnteredAt + TimeSpan.FromSeconds(options.Value.ConfirmationSeconds);
         return stream.Stream switch
@@ -142,6 +148,7 @@ internal sealed class ProvisionSteps(
             { Status: StreamStatus.Failed } or { Confirmation: StreamConfirmation.Failed } => new(StepOutcome.Failed, ReasonOf(stream)),
             { Confirmation: StreamConfirmation.Ready } => new(StepOutcome.Ready),
             _ when end > stream.Now => StepResult.Wait(end),
+            _ when await UnattendedBroadcasts.HasMediaAsync(transaction, stream.Stream.Id, ct) => new(StepOutcome.Ready),
             _ => new(StepOutcome.Timeout, $"No confirmation came within {options.Value.ConfirmationSeconds:0.#} s."),
         };
     }

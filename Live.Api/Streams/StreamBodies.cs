@@ -95,6 +95,9 @@ public sealed record StreamBody(
 
     /// <summary>Present if it is a channel's rehearsal.</summary>
     public bool? Rehearsal { get; init; }
+
+    /// <summary>Present while the broadcast is over, and its recording is no video yet.</summary>
+    public bool? RecordingPending { get; init; }
 }
 
 /// <param name="Next">The value of <c>after</c> for the next page; absent on the last page.</param>
@@ -147,6 +150,7 @@ internal sealed class StreamBodies(
         {
             ChannelId = stream.ChannelId,
             Rehearsal = stream.IsRehearsal ? true : null,
+            RecordingPending = stream.IsRecordingPending ? true : null,
         };
 
     private StepBody StepOf(StreamStep step) =>

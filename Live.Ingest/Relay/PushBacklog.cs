@@ -2,43 +2,38 @@ using Live.Ingest.Rtmp;
 
 namespace Live.Ingest.Relay;
 
-/// <summary>What one publisher has sent while no worker was connected.</summary>
-internal sealed class PushBacklog
+/// <summary>The last seconds that a publisher has sent while no worker was connected, so that viewers do not miss them.</summary>
+internal sealed class PushBacklog(TimeProvider time)
 {
-    private readonly Queue<RtmpMessage> _tags = [];
+    private static readonly TimeSpan _keptFor = TimeSpan.FromSeconds(20);
+
+    private readonly Queue<(RtmpMessage Tag, long At)> _tags = [];
 
     /// <summary>As they were before the oldest tag.</summary>
     private readonly StreamHeaders _headers = new();
-
-    public long Bytes { get; private set; }
-
-    public long PlayedTags { get; set; }
-
-    /// <summary>Whether a worker has left within the first half minute or so, as it does when it refuses a push.</summary>
-    public bool SeemsRefused => PlayedTags is > 0 and < 2500;
+    private long _bytes;
 
     public void Add(RtmpMessage tag)
     {
-        _tags.Enqueue(tag);
-        Bytes += RtmpWriter.SizeOf(tag);
+        _tags.Enqueue((tag, time.GetTimestamp()));
+        _bytes += RtmpWriter.SizeOf(tag);
     }
 
-    /// <summary>Drops the oldest tags beyond a size.</summary>
+    /// <summary>Drops the tags that are too old, and the oldest beyond a size.</summary>
     public void Trim(long maxBytes)
     {
-        while (Bytes > maxBytes && _tags.TryDequeue(out var tag))
+        while (_tags.TryPeek(out var oldest) && (_bytes > maxBytes || time.GetElapsedTime(oldest.At) > _keptFor))
         {
-            _headers.Observe(tag);
-            Bytes -= RtmpWriter.SizeOf(tag);
+            _headers.Observe(_tags.Dequeue().Tag);
+            _bytes -= RtmpWriter.SizeOf(oldest.Tag);
         }
     }
 
     /// <summary>Returns the headers and all tags, and keeps only the headers.</summary>
     public RtmpMessage[] Take()
     {
-        RtmpMessage[] taken = [.. _headers.Current(), .. _tags];
+        RtmpMessage[] taken = [.. _headers.Current(), .. _tags.Select(each => each.Tag)];
         Trim(0);
-        PlayedTags += taken.Length;
         return taken;
     }
 }

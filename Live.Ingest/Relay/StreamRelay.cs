@@ -3,7 +3,7 @@ using Live.Ingest.Rtmp;
 
 namespace Live.Ingest.Relay;
 
-/// <summary>The streams of this process, by name. A stream exists while it has a publisher, a player or a backlog.</summary>
+/// <summary>The streams of this process, by name. A stream exists while it has a publisher or a player.</summary>
 internal sealed class StreamRelay(IOptions<IngestOptions> options, TimeProvider time)
 {
     private readonly Lock _gate = new();
@@ -56,22 +56,14 @@ internal sealed class StreamRelay(IOptions<IngestOptions> options, TimeProvider 
     {
         lock (_gate)
         {
-            _streams.GetValueOrDefault(name)?.Remove(client);
-            DropUnused();
+            var stream = _streams.GetValueOrDefault(name);
+            stream?.Remove(client);
+            if (stream is { IsUnused: true })
+            {
+                _streams.Remove(name);
+            }
         }
     }
 
-    private void DropUnused()
-    {
-        foreach (var (name, _) in _streams.Where(stream => stream.Value.IsUnused))
-        {
-            _streams.Remove(name);
-        }
-    }
-
-    private RelayedStream Open(string name)
-    {
-        DropUnused();
-        return _streams.TryGetValue(name, out var stream) ? stream : _streams[name] = new(time);
-    }
+    private RelayedStream Open(string name) => _streams.TryGetValue(name, out var stream) ? stream : _streams[name] = new(time);
 }

@@ -17,8 +17,6 @@ internal sealed class RestreamBacklog(long maxBytes)
     private long _bytes;
     private uint _origin;
 
-    public static ReadOnlySpan<byte> SetDataFrame => "\u0002\0\u000D@setDataFrame"u8;
-
     public bool HasBegun { get; private set; }
 
     public bool HasOverflowed { get; private set; }
@@ -26,7 +24,7 @@ internal sealed class RestreamBacklog(long maxBytes)
     /// <summary>Never waits.</summary>
     public void Add(RtmpMessage tag, StreamHeaders headers)
     {
-        if (!HasBegun && tag is { Type: RtmpType.Video, Body.Span: [>= 0x10 and < 0x20, 1, ..] or [0x91 or 0x93, ..] })
+        if (!HasBegun && tag.IsKeyFrame)
         {
             (HasBegun, _origin) = (true, tag.Timestamp);
             Array.ForEach(headers.Current(), Enqueue);
@@ -46,7 +44,7 @@ internal sealed class RestreamBacklog(long maxBytes)
         {
             Interlocked.Add(ref _bytes, -(EntryBytes + tag.Body.Length));
             var isMetadata = tag.Type == RtmpType.Data && tag.Body.Span.StartsWith("\u0002\0\u000AonMetaData"u8);
-            yield return isMetadata ? tag with { Body = (byte[])[.. SetDataFrame, .. tag.Body.Span] } : tag;
+            yield return isMetadata ? tag with { Body = (byte[])[.. RtmpMessage.SetDataFrame, .. tag.Body.Span] } : tag;
         }
     }
 

@@ -16,16 +16,8 @@ internal sealed class RestreamedBroadcast : IAsyncDisposable
     public RestreamedBroadcast(string streamId, Restreamer restreamer) => _running = RunAsync(streamId, restreamer, _stop.Token);
 
     /// <summary>Never waits. Only the publisher's session calls it.</summary>
-    public void Forward(RtmpMessage message)
+    public void Forward(RtmpMessage tag)
     {
-        if (message.Type is not (RtmpType.Audio or RtmpType.Video or RtmpType.Data))
-        {
-            return;
-        }
-
-        var prefix = RestreamBacklog.SetDataFrame;
-        var hasPrefix = message.Type == RtmpType.Data && message.Body.Span.StartsWith(prefix);
-        var tag = hasPrefix ? message with { Body = message.Body[prefix.Length..] } : message;
         _headers.Observe(tag);
         _warning.Observe(tag);
         foreach (var push in _pushes)

@@ -13,21 +13,7 @@ internal sealed partial class Restreamer(
     ILogger<Restreamer> logger
 ) : IDisposable
 {
-    private readonly HttpClient _http = new(
-        new SocketsHttpHandler
-        {
-            PooledConnectionLifetime = TimeSpan.FromSeconds(30),
-            AllowAutoRedirect = false,
-            UseProxy = false,
-        }
-    )
-    {
-        BaseAddress = new($"http://{ingest.Value.LiveApi}/ingest/"),
-        DefaultRequestHeaders = { { IngestCredential.Header, IngestCredential.Restreams.Of(ingest.Value.Secret) } },
-        Timeout = TimeSpan.FromSeconds(4),
-        MaxResponseContentBufferSize = 64 << 10,
-    };
-
+    private readonly HttpClient _http = LiveApiClient.Create(ingest.Value, IngestCredential.Restreams, TimeSpan.FromSeconds(4));
     private bool _isAvailable = true;
 
     /// <returns><see langword="null"/> without <see cref="IngestOptions.Secret"/>, because Live.Api would name no targets.</returns>

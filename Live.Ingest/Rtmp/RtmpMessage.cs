@@ -23,8 +23,22 @@ internal enum RtmpType : byte
 /// <param name="Body">Never changes, so all players share it.</param>
 internal readonly record struct RtmpMessage(RtmpType Type, uint StreamId, uint Timestamp, ReadOnlyMemory<byte> Body)
 {
-    private const int TagHeaderBytes = 11;
-    private const int TagTrailerBytes = 4;
+    public const int TagHeaderBytes = 11;
+    public const int TagTrailerBytes = 4;
+
+    /// <summary>Publishers put this AMF string before their metadata. It addresses the server and is no part of the tag.</summary>
+    public static ReadOnlySpan<byte> SetDataFrame => "\u0002\0\u000D@setDataFrame"u8;
+
+    /// <summary>In FLV's form, or in that of enhanced RTMP.</summary>
+    public bool IsKeyFrame => Type == RtmpType.Video && Body.Span is [>= 0x10 and < 0x20, 1, ..] or [0x91 or 0x93, ..];
+
+    /// <returns>A publisher's message as players get it, or <see langword="null"/> if it is no audio, video or data.</returns>
+    public RtmpMessage? ToTag()
+    {
+        var (type, body) = Type == RtmpType.Amf3Data && Body.Span is [0, ..] ? (RtmpType.Data, Body[1..]) : (Type, Body);
+        var prefix = type == RtmpType.Data && body.Span.StartsWith(SetDataFrame) ? SetDataFrame.Length : 0;
+        return type is RtmpType.Audio or RtmpType.Video or RtmpType.Data ? new(type, ServerMessages.StreamId, Timestamp, body[prefix..]) : null;
+    }
 
     /// <summary>Reads the number that a protocol control message carries.</summary>
     /// <exception cref="InvalidDataException">The body is too short.</exception>

@@ -7,20 +7,7 @@ namespace Live.Ingest.Sessions;
 /// <summary>Calls Live.Api's /ingest routes about a client. An admitted client needs no response, so Live.Api can restart.</summary>
 internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, ILogger<LiveApiCallbacks> logger) : IDisposable
 {
-    // Each call has its own connection, because a replaced Live.Api has another IP address.
-    private readonly HttpClient _http = new(
-        new SocketsHttpHandler
-        {
-            PooledConnectionLifetime = TimeSpan.Zero,
-            AllowAutoRedirect = false,
-            UseProxy = false,
-        }
-    )
-    {
-        BaseAddress = new($"http://{options.Value.LiveApi}/ingest/"),
-        Timeout = TimeSpan.FromSeconds(options.Value.CallbackTimeoutSeconds),
-        MaxResponseContentBufferSize = 64 << 10,
-    };
+    private readonly HttpClient _http = LiveApiClient.Create(options.Value, IngestCredential.Pushes, TimeSpan.FromSeconds(options.Value.CallbackTimeoutSeconds));
 
     /// <returns>Whether Live.Api responded with 2xx in time.</returns>
     public async Task<bool> AllowsAsync(StreamClaim claim, CancellationToken ct) =>
@@ -57,6 +44,7 @@ internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, 
         {
             using var response = await _http.PostAsync(route, form, ct);
             claim.StreamId = response.Headers.TryGetValues(BroadcastHeader.Name, out var named) ? named.First() : claim.StreamId;
+            claim.Ticket ??= response.Headers.TryGetValues(PushTicket.Header, out var ticket) ? PushTicket.Parse(ticket.First()) : null;
             return response.StatusCode;
         }
         catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)

@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using Live.Ingest.Relay;
 using Live.Ingest.Restreaming;
 using Live.Ingest.Rtmp;
+using Live.Ingest.Spooling;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 
@@ -12,6 +13,7 @@ internal sealed partial class RtmpConnectionHandler(
     StreamRelay relay,
     LiveApiCallbacks api,
     Restreamer restreamer,
+    Spool spool,
     IOptions<IngestOptions> options,
     IHostApplicationLifetime lifetime,
     TimeProvider time,
@@ -66,7 +68,7 @@ internal sealed partial class RtmpConnectionHandler(
         };
         using SessionDeadline deadline = new(writer, options.Value, time);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(deadline.Expired, lifetime.ApplicationStopping);
-        RtmpSession session = new(connection, writer, deadline, relay, api, restreamer, options.Value);
+        RtmpSession session = new(connection, writer, deadline, relay, api, restreamer, spool, options.Value);
         var writing = writer.RunAsync(connection.Transport.Output, connection.ConnectionClosed);
         var checking = CheckAsync();
         try

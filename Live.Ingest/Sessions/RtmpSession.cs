@@ -1,6 +1,8 @@
+using Lifecycle.Contracts.Live;
 using Live.Ingest.Relay;
 using Live.Ingest.Restreaming;
 using Live.Ingest.Rtmp;
+using Live.Ingest.Spooling;
 using Microsoft.AspNetCore.Connections;
 
 namespace Live.Ingest.Sessions;
@@ -16,6 +18,7 @@ internal sealed class RtmpSession(
     StreamRelay relay,
     LiveApiCallbacks api,
     Restreamer restreamer,
+    Spool spool,
     IngestOptions options
 )
 {
@@ -24,6 +27,8 @@ internal sealed class RtmpSession(
     private StreamClaim? _admitted;
     private RelayedStream? _published;
     private RestreamedBroadcast? _restreamed;
+    private SpooledPush? _spooled;
+    private StreamHeaders _headers = new();
     private long _receivedBytes;
     private long _acknowledgedBytes;
     private long _windowBytes = long.MaxValue;
@@ -55,14 +60,15 @@ internal sealed class RtmpSession(
 
     /// <summary>Whether the client publishes to a stream that has failed, as after a takedown or its owner's suspension.</summary>
     public async Task<bool> HasLostStreamAsync(CancellationToken ct) =>
-        _admitted is { Publishes: true } claim && await api.HasFailedAsync(claim, ct);
+        _admitted is { Publishes: true } claim && await api.HasFailedAsync(claim, ct) && _admitted == claim;
 
     /// <summary>Releases the client's stream immediately, then notifies Live.Api.</summary>
     public async Task LeaveAsync()
     {
         if (_admitted is { } claim)
         {
-            (_admitted, _published, _reader.MaxMessageBytes) = (null, null, RtmpCommand.MaxBytes);
+            _spooled?.Dispose();
+            (_admitted, _published, _spooled, _reader.MaxMessageBytes) = (null, null, null, RtmpCommand.MaxBytes);
             relay.Leave(claim.StreamId, writer);
             await api.ReportDoneAsync(claim);
         }
@@ -74,7 +80,7 @@ internal sealed class RtmpSession(
     }
 
     /// <returns><see langword="false"/> if the client was refused.</returns>
-    private ValueTask<bool> HandleAsync(RtmpMessage message, CancellationToken ct)
+    private async ValueTask<bool> HandleAsync(RtmpMessage message, CancellationToken ct)
     {
         if (_admitted is { Publishes: false })
         {
@@ -84,7 +90,7 @@ internal sealed class RtmpSession(
         switch (message.Type)
         {
             case RtmpType.Command or RtmpType.Amf3Command:
-                return new(ExecuteAsync(new(message), ct));
+                return await ExecuteAsync(new(message), ct);
             case RtmpType.WindowSize:
                 _windowBytes = Math.Max(message.ReadNumber(), RtmpWriter.ChunkBytes);
                 break;
@@ -94,16 +100,18 @@ internal sealed class RtmpSession(
             case RtmpType.Aggregate:
                 foreach (var tag in message.SplitAggregate())
                 {
-                    Forward(tag);
+                    if (!await FollowVerdictAsync(tag, ct))
+                    {
+                        return false;
+                    }
                 }
 
                 break;
             default:
-                Forward(message);
-                break;
+                return await FollowVerdictAsync(message, ct);
         }
 
-        return new(true);
+        return true;
     }
 
     private async Task<bool> ExecuteAsync(RtmpCommand command, CancellationToken ct)
@@ -126,7 +134,9 @@ internal sealed class RtmpSession(
                 writer.Send(ServerMessages.StreamCreated(command.Transaction));
                 return true;
             case "publish" when _isConnected && _admitted is null:
-                return await PublishAsync(new(publishes: true, command.Argument), ct);
+                var isPublished = await PublishAsync(new(publishes: true, command.Argument), ct);
+                writer.Send(isPublished ? [ServerMessages.PublishStarted] : []);
+                return isPublished;
             case "play" when _isConnected && _admitted is null:
                 return await PlayAsync(new(publishes: false, command.Argument), ct);
             case "connect" or "createStream" or "publish" or "play":
@@ -149,6 +159,7 @@ internal sealed class RtmpSession(
             return false;
         }
 
+        (_spooled, _headers) = (claim.Ticket is { } ticket ? spool.Begin(ticket) : null, new());
         _published = await relay.PublishAsync(claim.StreamId, writer, waiting.Token);
         _restreamed = _published is null ? null : restreamer.Start(claim.StreamId);
         _reader.MaxMessageBytes = (int)options.MaxMessageBytes;
@@ -161,7 +172,7 @@ internal sealed class RtmpSession(
             deadline.ExpectMedia();
         }
 
-        writer.Send(_published is null ? ServerMessages.AlreadyPublished : ServerMessages.PublishStarted);
+        writer.Send(_published is null ? [ServerMessages.AlreadyPublished] : []);
         return _published is not null;
     }
 
@@ -187,11 +198,43 @@ internal sealed class RtmpSession(
         return true;
     }
 
+    /// <summary>Forwards a message to the broadcast that it belongs to.</summary>
+    /// <returns><see langword="false"/> if the publisher must leave.</returns>
+    private async ValueTask<bool> FollowVerdictAsync(RtmpMessage message, CancellationToken ct)
+    {
+        switch (_spooled?.Verdict)
+        {
+            case PushVerdict.Move when message.IsKeyFrame:
+                var (next, headers) = (_admitted!.Renew(), _headers.Current());
+                await LeaveAsync();
+                if (!await PublishAsync(next, ct))
+                {
+                    return false;
+                }
+
+                Array.ForEach(headers, Forward);
+                break;
+            case PushVerdict.End when ChannelIds.IsValid(_admitted!.Name):
+            case PushVerdict.Discard:
+                return false; // an encoder that reconnects is recorded again
+        }
+
+        Forward(message);
+        return true;
+    }
+
     private void Forward(RtmpMessage message)
     {
-        _published?.Forward(writer, message);
-        _restreamed?.Forward(message);
-        if (_published is not null && message.Type is RtmpType.Audio or RtmpType.Video)
+        if (_published is null || message.ToTag() is not { } tag)
+        {
+            return;
+        }
+
+        _published.Forward(writer, tag);
+        _spooled?.Append(tag);
+        _restreamed?.Forward(tag);
+        _headers.Observe(tag);
+        if (tag.Type != RtmpType.Data)
         {
             deadline.ExpectMedia();
         }

@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Live;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Live.Ingest.Sessions;
@@ -31,8 +32,14 @@ internal sealed class StreamClaim
     /// <summary>The same as <see cref="Name"/>, until Live.Api names a channel's broadcast.</summary>
     public string StreamId { get; set; }
 
+    /// <summary>Set if Live.Api wants the push spooled.</summary>
+    public PushTicket? Ticket { get; set; }
+
     /// <summary>Empty, and therefore refused, unless the query has exactly one key and no other field of the callbacks.</summary>
     public string Key { get; }
+
+    /// <summary>Returns the claim to a channel's next broadcast, for a publisher that is sending and so cannot wait.</summary>
+    public StreamClaim Renew() => new(Publishes, $"{Name}?key={Uri.EscapeDataString(Key)}&backlog=1");
 
     /// <summary>Accepts what encoders append to the application: a slash, Flash's default instance, or a query.</summary>
     public static bool IsApplication(string path) => path.Split('?')[0].TrimEnd('/') is Application or $"{Application}/_definst_";

@@ -24,7 +24,6 @@ internal sealed class Broadcast(
 
     private readonly CancellationTokenSource _over = new();
     private readonly CancellationTokenSource _ending = new();
-    private readonly InputDrain? _drain = InputRing.Of(session, streams).IsPushed ? new(time) : null;
     private string _told = "";
     private long _toldAt;
     private long _seen;
@@ -80,11 +79,6 @@ internal sealed class Broadcast(
         {
             (_told, _toldAt) = (problems, time.GetTimestamp());
             await queue.TellInputAsync(session, problems.Length > 0 ? problems : "The input has no more problems.", ct);
-        }
-
-        if (_drain?.DelaysEnd(beat, _isFlowing) == true)
-        {
-            return true;
         }
 
         if (beat.Status == StreamStatus.Complete)

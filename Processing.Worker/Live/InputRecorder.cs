@@ -6,7 +6,7 @@ namespace Processing.Worker.Live;
 
 /// <summary>
 /// Records a connection's input in the object store, in pieces of two or three seconds that end at a transport stream packet. If the store
-/// cannot keep up, writes block, because the number of waiting pieces is bounded.
+/// cannot keep up, writes block, because the number of waiting pieces is bounded. It discards an input that its ingest records.
 /// </summary>
 internal sealed class InputRecorder : IDisposable
 {
@@ -47,7 +47,7 @@ internal sealed class InputRecorder : IDisposable
         try
         {
             _isMute = isMute;
-            _filling.Write(bytes.Span);
+            _filling.Write(Keeping.IsCompleted ? [] : bytes.Span);
             if (_filling.Length >= MaxPieceBytes || _time.GetElapsedTime(_fillingSince) >= _pieceLasts)
             {
                 await CutAsync(ct);
@@ -136,13 +136,18 @@ internal sealed class InputRecorder : IDisposable
 
             var index = 0;
             var number = await StoreRetry.UntilDoneAsync(ct => _segments.NextRecordingAsync(_generation.Session, ct), _time, held);
+            if (number is null)
+            {
+                return;
+            }
+
             await foreach (var piece in _pieces.Reader.ReadAllAsync(held))
             {
-                var key = _generation.KeyOf($"{(piece.IsMute ? RecordingJoiner.Mute : "input")}-{index++:D6}.ts");
+                var key = _generation.KeyOf($"{(piece.IsMute ? RecordedParts.Mute : "input")}-{index++:D6}.ts");
                 await StoreRetry.PutAsync(_objects, key, piece.Content, _time, held);
                 if (
                     !await StoreRetry.UntilDoneAsync(
-                        ct => _segments.RecordAsync(_generation.Session, number, key, piece.Content.Length, ct),
+                        ct => _segments.RecordAsync(_generation.Session, number.Value, key, piece.Content.Length, ct),
                         _time,
                         held
                     )

@@ -15,6 +15,7 @@ public static class LiveServices
             .AddSingleton<ConnectionRunner>()
             // One session: its connections, then its recording.
             .AddSingleton<BroadcastRunner>()
+            .AddSingleton<RecordedParts>()
             .AddSingleton<RecordingJoiner>()
             .AddSingleton<RecordingRunner>()
             .AddHostedService<LiveLoop>()

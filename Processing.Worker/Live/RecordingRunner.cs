@@ -8,6 +8,7 @@ namespace Processing.Worker.Live;
 internal sealed partial class RecordingRunner(
     LiveSessionQueue queue,
     LiveRecordings recordings,
+    RecordedParts recorded,
     RecordingJoiner joiner,
     ObjectStore objects,
     ScratchSpace scratch,
@@ -25,7 +26,15 @@ internal sealed partial class RecordingRunner(
         try
         {
             using var folder = scratch.Create(session.LeaseToken);
-            var path = await joiner.JoinAsync(await recordings.PiecesAsync(session.StreamId, stop.Token), folder.Path, stop.Token);
+            RecordingLosses losses = new();
+            var parts = await recorded.DownloadAsync(session, folder.Path, losses, stop.Token);
+            if (parts.Count == 0)
+            {
+                await recordings.CloseEmptyAsync(session, losses.Describe(), stop.Token);
+                return;
+            }
+
+            var path = await joiner.JoinAsync(parts, folder.Path, stop.Token);
             var bytes = new FileInfo(path).Length;
             var key = ObjectKeys.Source(session.VideoId);
             if (await objects.SizeAsync(key, stop.Token) is { } stored && stored != bytes)
@@ -35,7 +44,7 @@ internal sealed partial class RecordingRunner(
 
             await objects.PutFileAsync(key, path, "application/octet-stream", stop.Token);
             await faults.PassAsync(FaultPoint.LiveRecordingStored, stop.Token);
-            var finished = await recordings.FinishAsync(session, bytes, stop.Token);
+            var finished = await recordings.FinishAsync(session, bytes, losses.Describe(), stop.Token);
             Log.Ended(logger, session.StreamId, session.VideoId, finished, bytes);
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)

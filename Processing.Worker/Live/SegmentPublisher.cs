@@ -61,7 +61,7 @@ internal sealed class SegmentPublisher(
             );
             var parts = PutAllAsync(plan.IsLowLatency ? [set] : [], $"{index:D5}.{open.Count - 1}");
             var whole = PutAllAsync(endsSegment ? open : [], $"{index:D5}");
-            // The recording must have every segment that is listed.
+            // A worker's own recording must have every segment that is listed.
             await Task.WhenAll(tracks, parts, whole, endsSegment ? recorder.KeptAsync(ct) : Task.CompletedTask);
 
             var (start, end) = (set.Min(cut => cut.StartMilliseconds), set.Max(cut => cut.EndMilliseconds));

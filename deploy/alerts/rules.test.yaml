@@ -151,3 +151,27 @@ tests:
               summary: No Upload.Api reports the state of the platform.
               runbook: docs/administering/runbook.md#videoplatformmetricsmissing
       - { alertname: VideoPlatformMetricsMissing, eval_time: 40m, exp_alerts: [] }
+
+  - interval: 1m
+    input_series:
+      - { series: 'videoplatform_spool_usage{instance="a"}', values: 0.01+0x19 0.5+0x19 0 }
+      - { series: 'videoplatform_spool_dropped_seconds_total{instance="a"}', values: 0+0x19 30+0x20 }
+    alert_rule_test:
+      - { alertname: VideoPlatformSpoolFilling, eval_time: 20m, exp_alerts: [] }
+      - alertname: VideoPlatformSpoolFilling
+        eval_time: 21m
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: An ingest holds broadcasts that it cannot store.
+              runbook: docs/administering/runbook.md#videoplatformspoolfilling
+      - { alertname: VideoPlatformSpoolFilling, eval_time: 40m, exp_alerts: [] }
+      - { alertname: VideoPlatformRecordingLoss, eval_time: 20m, exp_alerts: [] }
+      - alertname: VideoPlatformRecordingLoss
+        eval_time: 21m
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: An ingest has dropped media of a broadcast.
+              runbook: docs/administering/runbook.md#videoplatformrecordingloss
+      - { alertname: VideoPlatformRecordingLoss, eval_time: 40m, exp_alerts: [] }

@@ -51,6 +51,22 @@ groups:
           summary: "Less than 5 % of the disk of {{ $labels.folder }} is free at {{ $labels.instance }}."
           runbook: docs/administering/runbook.md#videoplatformdiskfull
 
+      - alert: VideoPlatformSpoolFilling
+        expr: max by (namespace) (videoplatform_spool_usage) > 0.1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "An ingest holds broadcasts that it cannot store."
+          runbook: docs/administering/runbook.md#videoplatformspoolfilling
+
+      - alert: VideoPlatformRecordingLoss
+        expr: sum by (namespace) (increase(videoplatform_spool_dropped_seconds_total[10m])) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "An ingest has dropped media of a broadcast."
+          runbook: docs/administering/runbook.md#videoplatformrecordingloss
+
       - alert: VideoPlatformBackupFailed
         expr: max by (namespace) (videoplatform_backup_failed) > 0
         for: 2m

@@ -13,6 +13,7 @@ settings:
   quota__defaultDailyLimit: 0
   ratelimit__requestsPerSecond: 1000
   ratelimit__burst: 1000
+  Streams__IngestWaitSeconds: 30 # a deleted pod takes its spool with it
   Worker__BusyLiveLeaseSeconds: 5
   Worker__LivePixelsPerSecond: 20000000
   # Less work for the JIT in pods that live for minutes.

@@ -54,9 +54,10 @@ public sealed class SeveralIngestsTests(LiveFixture live) : IClassFixture<LiveFi
         await Poll.UntilAsync(() => live.Store.ScalarAsync<bool>(HasLeft, id), IngestHost.Within, "its departure");
 
         using var bridge = await ingest.PublishAsync($"{push}&backlog=1").WaitAsync(TimeSpan.FromSeconds(9), Ct); // others wait for 10 s
-        await bridge.SendAsync(Messages.Video(0), Messages.Command("deleteStream"));
+        await bridge.SendAsync(Messages.Video(0));
         await bridge.PingAsync();
         using var worker = await ingest.PlayAsync($"{id}?key={live.Host.Get<PlayKeys>().KeyOf(id)}&backlog=1");
+        await bridge.SendAsync(Messages.Command("deleteStream"));
         Messages.AssertSame([Messages.Video(0)], await worker.ExpectAsync("NetStream.Play.UnpublishNotify"));
     }
 
@@ -64,10 +65,10 @@ public sealed class SeveralIngestsTests(LiveFixture live) : IClassFixture<LiveFi
     public async Task A_silent_ingest_loses_the_stream_and_its_late_reports_change_nothing()
     {
         var (id, presence) = (await AwaitedAsync(), live.Host.Get<IngestPresence>());
-        Assert.True(await presence.TryAddPublisherAsync(id, "old", Ct));
+        Assert.True(await presence.TryAddPublisherAsync(id, "old", isSpooled: false, Ct));
         await presence.AddPlayerAsync(id, "old", Ct);
         await live.Store.ExecuteAsync("update live_sessions set published_at = now() - interval '6 s' where stream_id = $1", id);
-        Assert.True(await presence.TryAddPublisherAsync(id, "new", Ct));
+        Assert.True(await presence.TryAddPublisherAsync(id, "new", isSpooled: false, Ct));
         Assert.False(await presence.HasPlayerAsync(id, "new", Ct));
 
         await presence.AddPlayerAsync(id, "new", Ct);

@@ -46,6 +46,15 @@ public sealed class ProductProcess : IAsyncDisposable
     /// <summary>Everything that the process has printed.</summary>
     public string Output => string.Join('\n', _lines);
 
+    public int PeakMebibytes
+    {
+        get
+        {
+            _process.Refresh();
+            return (int)(_process.PeakWorkingSet64 >> 20);
+        }
+    }
+
     public Task SignalAsync(string signal) => Signals.SendAsync(signal, Id);
 
     /// <summary>Waits for the end of the process and of its output.</summary>

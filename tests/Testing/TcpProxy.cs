@@ -48,6 +48,8 @@ public sealed class TcpProxy : IAsyncDisposable
         ResetAll();
     }
 
+    public bool IsCut => _isCut;
+
     public void Mend() => _isCut = false;
 
     /// <summary>Sends new connections to another server, as a name that has moved.</summary>

@@ -80,7 +80,10 @@ services:
     # The gateway finds these pods by DNS, whose records most clusters cache for 30 s.
     lingerSeconds: 40
   live-api: {}
-  ingest: {}
+  ingest:
+    # Holds broadcasts while the object store is unavailable, up to Spool:MaxBytes. It survives a restart of the container.
+    # With `volume: { size: 20Gi }`, each pod gets a persistent volume instead, which also survives the pod.
+    scratch: 20Gi
   processing-worker:
     # The limits decide the number of slots.
     resources: { requests: { cpu: 1, memory: 2Gi }, limits: { cpu: 2, memory: 6Gi } }

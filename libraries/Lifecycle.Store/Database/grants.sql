@@ -60,3 +60,6 @@ grant execute on function hold_playlists, want_segment to streaming_api;
 
 grant select, insert, delete on live_parts to processing_worker;
 grant select on live_parts to streaming_api;
+
+grant select, insert, update, delete on live_pushes to live_api;
+grant select, delete on live_pushes to processing_worker;

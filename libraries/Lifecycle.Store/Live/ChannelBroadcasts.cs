@@ -10,8 +10,9 @@ public sealed class ChannelBroadcasts(
     IOptions<StreamOptions> options
 )
 {
+    /// <param name="mayWait">Whether a new broadcast can begin without a slot.</param>
     /// <returns>The running broadcast or a new one, or <see langword="null"/> if the key was replaced or none can start.</returns>
-    public async Task<string?> JoinOrBeginAsync(string channelId, Guid? keySalt, CancellationToken ct)
+    public async Task<string?> JoinOrBeginAsync(string channelId, Guid? keySalt, bool mayWait, CancellationToken ct)
     {
         string? refusal;
         await using (var transaction = await database.BeginAsync(ct))
@@ -27,7 +28,7 @@ public sealed class ChannelBroadcasts(
             }
 
             var request = RequestOf(channel, await transaction.NowAsync(ct));
-            refusal = await BeginAsync(transaction, request, channel.OwnerId, ct);
+            refusal = await BeginAsync(transaction, request, channel.OwnerId, mayWait, ct);
             if (refusal is null)
             {
                 await transaction.Connection.ExecuteAsync("update channels set refusal = null where id = $1", [channelId], ct);
@@ -43,9 +44,9 @@ public sealed class ChannelBroadcasts(
     /// <summary>Ends broadcasts whose encoder left before anything was shown. The workflow would keep their slots for 15 minutes.</summary>
     public async Task EndAbandonedAsync(CancellationToken ct)
     {
-        const string Abandoned = """
+        const string Abandoned = $"""
             select s.id from streams s join live_sessions l on l.stream_id = s.id
-            where s.channel_id is not null and s.status = 'PROVISIONING' and l.publishers = 0
+            where s.channel_id is not null and s.status = 'PROVISIONING' and l.publishers = 0 and not {PushSql.HaveMedia}
                 and greatest(l.input_at, l.published_at, s.accepted_at) < now() - interval '2 minutes' limit 100
             """;
         foreach (var id in await database.Source.ListAsync(Abandoned, [], row => row.GetString(0), ct))
@@ -59,7 +60,7 @@ public sealed class ChannelBroadcasts(
     /// use up the owner's hourly limit.
     /// </summary>
     /// <returns>Why the transaction must be rolled back, if so.</returns>
-    private async Task<string?> BeginAsync(LifecycleTransaction transaction, StreamRequest request, Guid ownerId, CancellationToken ct)
+    private async Task<string?> BeginAsync(LifecycleTransaction transaction, StreamRequest request, Guid ownerId, bool mayWait, CancellationToken ct)
     {
         const string MayBroadcast = "select disabled_at is null and role <> 'viewer' from users where id = $1";
         if (!await transaction.Connection.ScalarAsync<bool>(MayBroadcast, [ownerId], ct))
@@ -69,10 +70,7 @@ public sealed class ChannelBroadcasts(
 
         return (await streams.InsertAsync(transaction, request, ownerId, null, ct)).Outcome switch
         {
-            Acceptance.Accepted => await LiveSlots.ReserveAsync(transaction, request.StreamId, options.Value, ct)
-                is { Reserved: false } slots
-                ? slots.Refusal ?? "No worker is available."
-                : null,
+            Acceptance.Accepted => await LiveSlots.AdmitAsync(transaction, request.StreamId, mayWait, options.Value, ct),
             Acceptance.NoStorage => "The account's storage quota is used up. Delete some videos.",
             _ => "The account has too many open streams, or has started too many within an hour.",
         };

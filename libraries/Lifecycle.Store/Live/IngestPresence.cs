@@ -10,15 +10,17 @@ public sealed class IngestPresence(LifecycleDatabase database)
     private static readonly TimeSpan _silentAfter = TimeSpan.FromSeconds(5);
 
     /// <summary>Makes this the stream's ingest. Between two broadcasters at the same ingest, that one decides.</summary>
+    /// <param name="isSpooled">Whether this ingest records the broadcaster.</param>
     /// <returns><see langword="false"/> if a broadcaster is sending to another ingest.</returns>
-    public async Task<bool> TryAddPublisherAsync(string streamId, string ingest, CancellationToken ct) =>
+    public async Task<bool> TryAddPublisherAsync(string streamId, string ingest, bool isSpooled, CancellationToken ct) =>
         await database.Source.ExecuteAsync(
             """
-            update live_sessions set publisher_ingest = $2, published_at = now(),
+            update live_sessions set publisher_ingest = $2, published_at = now(), is_spooled = $4,
                 publishers = case when publisher_ingest = $2 then publishers + 1 else 1 end
-            where stream_id = $1 and (publisher_ingest = $2 or publishers = 0 or greatest(input_at, published_at) < now() - $3)
+            where stream_id = $1 and (publisher_ingest = $2 or publishers = 0 or greatest(input_at, published_at,
+                (select max(received_at) from live_pushes where stream_id = $1)) < now() - $3)
             """,
-            [streamId, ingest, _silentAfter],
+            [streamId, ingest, _silentAfter, isSpooled],
             ct
         ) == 1;
 

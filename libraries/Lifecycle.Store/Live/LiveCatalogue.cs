@@ -136,7 +136,7 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
             row.GetGuid(3),
             HasEnded: session is null
                 ? StreamLifecycle.IsOver(status)
-                : heldUntil is null && !LiveSessionLifecycle.HoldsSlots(LiveSessionLifecycle.Table.Parse(session)),
+                : heldUntil is null && LiveSessionLifecycle.Table.Parse(session) is LiveSessionState.Recording or LiveSessionState.Closed,
             IsSwept: row.GetBoolean(5),
             IsRecorded: row.GetNullable<string>(6) is { } video && VideoLifecycle.Table.Parse(video) == VideoState.Ready,
             AccessSql.Read(streamId, row, 8) with

@@ -5,11 +5,12 @@ using Lifecycle.Store.Videos;
 
 namespace Lifecycle.Store.Live;
 
-/// <summary>A piece of the recorded input. The pieces of a generation form its transport stream.</summary>
-public sealed record RecordedPiece(int Generation, string Key, long Bytes);
+/// <summary>A piece of the recorded input: of a generation's transport stream, or of a push's FLV tags.</summary>
+/// <param name="Range">Only of a push.</param>
+public sealed record RecordedPiece(int Generation, string Key, long Bytes, PushRange? Range = null);
 
 /// <summary>Turns the recording of a finished broadcast into a video.</summary>
-public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOptions> options)
+public sealed class LiveRecordings(LifecycleDatabase database, StreamTransitions moves, IOptions<VideoOptions> options)
 {
     public const int Attempts = 5;
 
@@ -18,11 +19,28 @@ public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOpt
     /// <summary>Returns all pieces in order of arrival.</summary>
     public async Task<IReadOnlyList<RecordedPiece>> PiecesAsync(string streamId, CancellationToken ct) =>
         await database.Source.ListAsync(
-            "select generation, object_key, bytes from live_recordings where stream_id = $1 order by sequence",
+            """
+            select generation, object_key, bytes, start_milliseconds, end_milliseconds from live_recordings
+            where stream_id = $1 order by sequence
+            """,
             [streamId],
-            row => new RecordedPiece(row.GetInt32(0), row.GetString(1), row.GetInt64(2)),
+            row => new RecordedPiece(row.GetInt32(0), row.GetString(1), row.GetInt64(2), row.IsDBNull(3) ? null : new(row.GetInt64(3), row.GetInt64(4))),
             ct
         );
+
+    /// <summary>Returns how much of each push has arrived, and whether its end was never reported, by its generation.</summary>
+    public async Task<IReadOnlyDictionary<int, (long Milliseconds, bool IsCutOff)>> ReceivedAsync(string streamId, CancellationToken ct)
+    {
+        var pushes = await database.Source.ListAsync(
+            """
+            select generation, received_milliseconds, ended_at is null from live_pushes where stream_id = $1 and received_milliseconds > 0
+            """,
+            [streamId],
+            row => (row.GetInt32(0), (row.GetInt64(1), row.GetBoolean(2))),
+            ct
+        );
+        return pushes.ToDictionary();
+    }
 
     /// <returns><see langword="false"/> if another worker holds the recording.</returns>
     public async Task<bool> RenewAsync(ClaimedSession session, CancellationToken ct) =>
@@ -37,12 +55,13 @@ public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOpt
     /// stream's owner owns the video, which has the stream's visibility. The daily quota is not checked: a broadcast that was allowed to
     /// start is kept.
     /// </summary>
+    /// <param name="losses">What the recording lacks. They become the video's warnings, and an event.</param>
     /// <returns><see langword="false"/> if another worker holds the recording.</returns>
-    public async Task<bool> FinishAsync(ClaimedSession session, long bytes, CancellationToken ct)
+    public async Task<bool> FinishAsync(ClaimedSession session, long bytes, string[] losses, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         if (
-            await StreamTransitions.LockHeldAsync(transaction, session, ct) is null
+            await StreamTransitions.LockHeldAsync(transaction, session, ct) is not var (stream, _)
             || LiveSessionLifecycle.Table.Next(session.State, LiveSessionTrigger.Recorded) is null
         )
         {
@@ -54,10 +73,10 @@ public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOpt
         await connection.ExecuteAsync(
             """
             with begun as (
-                insert into videos (id, state, file_name, title, source_bytes, trace_parent, owner_id, client, privacy)
+                insert into videos (id, state, file_name, title, source_bytes, trace_parent, owner_id, client, privacy, recording_losses)
                 select video_id, $2, left(title, $3), title, $4, trace_parent, owner_id, client,
                     case when metadata ->> 'visibility' in ('private', 'unlisted', 'public') then metadata ->> 'visibility'
-                        when owner_id is null then $7 else $6 end
+                        when owner_id is null then $7 else $6 end, nullif($8::text[], '{}')
                 from streams where id = $1 returning id, sequence)
             insert into video_history (video_id, sequence, trigger, state) select id, sequence, $5, $2 from begun
             """,
@@ -69,6 +88,7 @@ public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOpt
                 nameof(VideoTrigger.UploadBegun),
                 options.Value.DefaultVisibility,
                 options.Value.OwnerlessVisibility,
+                losses,
             ],
             ct
         );
@@ -98,9 +118,22 @@ public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOpt
             [session.StreamId, Playlists.VideoPlaylist.MaxVideos],
             ct
         );
+        await TellAsync(transaction, stream, losses, ct);
         await CloseAsync(transaction, session, LiveSessionTrigger.Recorded, null, ct);
         await transaction.CommitAsync(ct);
         return true;
+    }
+
+    /// <summary>Closes a session of which no usable video was recorded.</summary>
+    public async Task CloseEmptyAsync(ClaimedSession session, string[] losses, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (await StreamTransitions.LockHeldAsync(transaction, session, ct) is var (stream, _))
+        {
+            await TellAsync(transaction, stream, losses, ct);
+            await CloseAsync(transaction, session, LiveSessionTrigger.NothingRecorded, losses.FirstOrDefault(), ct);
+            await transaction.CommitAsync(ct);
+        }
     }
 
     /// <summary>
@@ -135,6 +168,9 @@ public sealed class LiveRecordings(LifecycleDatabase database, IOptions<VideoOpt
 
         await transaction.CommitAsync(ct);
     }
+
+    private Task TellAsync(LifecycleTransaction transaction, LockedStream stream, string[] losses, CancellationToken ct) =>
+        losses.Length == 0 ? Task.CompletedTask : moves.TellInputAsync(transaction, stream, string.Join(' ', losses), ct);
 
     private static Task CloseAsync(
         LifecycleTransaction transaction,

@@ -172,11 +172,10 @@ public sealed class LiveSegments(LifecycleDatabase database, StreamTransitions m
     public async Task<IReadOnlyList<LiveSegmentRow>> OpenPartsAsync(ClaimedSession claimed, CancellationToken ct) =>
         await database.Source.ListAsync(LiveParts.OpenSql, [claimed.StreamId], LiveCatalogue.MapSegment, ct);
 
-    /// <summary>Returns the number under which a new connection is recorded.</summary>
-    public async Task<int> NextRecordingAsync(ClaimedSession claimed, CancellationToken ct) =>
-        1
-        + await database.Source.ScalarAsync<int>(
-            "select coalesce(max(generation), 0) from live_recordings where stream_id = $1",
+    /// <returns>The number under which a new connection is recorded, or <see langword="null"/> if its ingest records it.</returns>
+    public Task<int?> NextRecordingAsync(ClaimedSession claimed, CancellationToken ct) =>
+        database.Source.ScalarAsync<int?>(
+            $"select {PushSql.NextGeneration} from live_sessions where stream_id = $1 and not is_spooled",
             [claimed.StreamId],
             ct
         );
@@ -195,7 +194,8 @@ public sealed class LiveSegments(LifecycleDatabase database, StreamTransitions m
             """
             with last as (select sequence, object_key from live_recordings where stream_id = $1 order by sequence desc limit 1)
             insert into live_recordings (stream_id, sequence, generation, object_key, bytes)
-            select $1, coalesce((select sequence + 1 from last), 0), $2, $3, $4 where not exists (select from last where object_key = $3)
+            select $1, greatest((select sequence + 1 from last), $2::bigint << 32), $2, $3, $4
+            where not exists (select from last where object_key = $3)
             """,
             [claimed.StreamId, generation, key, bytes],
             ct

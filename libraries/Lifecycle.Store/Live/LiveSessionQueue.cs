@@ -48,22 +48,21 @@ public sealed record LiveRoom(int LiveSlots, int FreeSlots, TimeSpan After)
 /// <param name="Unfed">How long the stream has been READY or LIVE without any media, or <see langword="null"/> if it has not.</param>
 /// <param name="Ingest">See <see cref="ClaimedSession.Ingest"/>.</param>
 /// <param name="IsAtIngest">Whether the newest connection of a worker has reached that ingest.</param>
-public sealed record SessionHeartbeat(StreamStatus Status, TimeSpan? Away, TimeSpan? Age, TimeSpan? Unfed, string Ingest, bool IsAtIngest)
-{
-    /// <summary>Whether the ingest had a broadcaster, and has none now.</summary>
-    public bool HasPublisherLeft { get; init; }
-}
+public sealed record SessionHeartbeat(StreamStatus Status, TimeSpan? Away, TimeSpan? Age, TimeSpan? Unfed, string Ingest, bool IsAtIngest);
 
 /// <summary>Claims, renews and ends live sessions. Locks the stream before the session.</summary>
 public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitions moves)
 {
+    private const string IsRecordingDue =
+        $"state = 'recording' and run_after <= now() and (lease_until is null or lease_until < now()) and not {PushSql.AreOpen}";
+
     /// <summary>A session takes fewer slots than it has reserved if no worker has offered them all for two seconds.</summary>
-    private const string FirstDue = """
-        select stream_id from live_sessions
+    private const string FirstDue = $"""
+        select stream_id from live_sessions l
         where stream_id <> all($4) and (
             ($1 > 0 and state in ('reserved', 'encoding') and case state when 'reserved' then run_after else lease_until end
                 <= now() - $2 - case when slots > $1 then interval '2 s' else interval '0' end)
-            or (state = 'recording' and run_after <= now() and (lease_until is null or lease_until < now()) and $3 > 0))
+            or ({IsRecordingDue} and $3 > 0))
         order by state = 'recording', run_after limit 1
         """;
 
@@ -80,7 +79,10 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
             || await StreamTransitions.LockAsync(transaction, streamId, ct) is not { } stream
             || await StreamTransitions.LockSessionAsync(transaction, streamId, ct) is not { } session
             || !await connection.ScalarAsync<bool>(
-                "select run_after <= now() and (lease_until is null or lease_until < now()) from live_sessions where stream_id = $1",
+                $"""
+                select run_after <= now() and (lease_until is null or lease_until < now()) and (state <> 'recording' or {IsRecordingDue})
+                from live_sessions l where stream_id = $1
+                """,
                 [streamId],
                 ct
             )
@@ -138,10 +140,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
 
     public Task<bool> IsRecordingDueAsync(CancellationToken ct) =>
         database.Source.ScalarAsync<bool>(
-            """
-            select exists (select from live_sessions where state = 'recording' and run_after <= now()
-            and (lease_until is null or lease_until < now()))
-            """,
+            $"select exists (select from live_sessions l where {IsRecordingDue})",
             [],
             ct
         );
@@ -160,8 +159,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
             returning st.status, now() - s.input_at,
                 now() - (select program_date_time from live_segments g where g.stream_id = $1 order by sequence limit 1),
                 case when s.input_at is null and st.status in ('READY', 'LIVE') then now() - greatest(st.status_at, s.created_at) end,
-                s.publisher_ingest, s.player_ingest = s.publisher_ingest and s.players > 0,
-                s.published_at is not null and s.publishers = 0
+                s.publisher_ingest, s.player_ingest = s.publisher_ingest and s.players > 0
             """,
             [
                 session.StreamId,
@@ -177,10 +175,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
                 row.GetNullable<TimeSpan?>(3),
                 row.GetString(4),
                 row.GetBoolean(5)
-            )
-            {
-                HasPublisherLeft = row.GetBoolean(6),
-            },
+            ),
             ct
         );
 
@@ -259,7 +254,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
 
     /// <summary>
     /// Ends the broadcast and its session. The stream becomes COMPLETE, by way of LIVE if it never was. Does nothing if the orchestrator
-    /// has not announced READY yet, if media has arrived in the meantime, or if a broadcaster has just returned and its media is to come.
+    /// has not announced READY yet, if media has arrived in the meantime, or if the ingest has had the broadcaster since then.
     /// </summary>
     /// <param name="awayFor">How long the input must have been missing.</param>
     /// <returns><see langword="true"/> if the stream is over or the lease is lost.</returns>
@@ -273,9 +268,10 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
 
         if (
             !await transaction.Connection.ScalarAsync<bool>(
-                """
+                $"""
                 select input_at <= now() - $2 and not ($2 > interval '0' and publishers > 0 and published_at > now() - interval '25 s')
-                from live_sessions where stream_id = $1
+                    and ({PushSql.Absence} < $2) is not true
+                from live_sessions l where stream_id = $1
                 """,
                 [stream.Id, awayFor],
                 ct
@@ -316,7 +312,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
         }
 
         return !await transaction.Connection.ScalarAsync<bool>(
-                "select input_at is not null from live_sessions where stream_id = $1",
+                $"select input_at is not null or {PushSql.HaveMedia} from live_sessions l where stream_id = $1",
                 [stream.Id],
                 ct
             ) && await EndAsync(transaction, stream, session, StreamTrigger.Failed, reason, ct);

@@ -9,12 +9,14 @@ public sealed record SlotReservation(bool Reserved, string? Refusal);
 /// <summary>Reserves slots of the pool for live sessions, never more than the online workers have.</summary>
 public static class LiveSlots
 {
+    public const string NoWorker = "No worker is available.";
+
     /// <summary>An arbitrary constant that identifies this advisory lock.</summary>
     private const long AdvisoryLock = 0x56_50_4c_49_56_45; // "VPLIVE"
 
     /// <summary>
-    /// Reserves slots for a locked stream's session, once, and again if it was parked. The limits are the pool's slots without those kept
-    /// for videos, and the owner's share. A stream whose metadata asks for several slots gets as many as these allow.
+    /// Reserves slots for a locked stream's session, once, and again if it is parked or waiting. The limits are the pool's slots without
+    /// those kept for videos, and the owner's share. A stream whose metadata asks for several slots gets as many as these allow.
     /// </summary>
     public static async Task<SlotReservation> ReserveAsync(
         LifecycleTransaction transaction,
@@ -70,7 +72,7 @@ public static class LiveSlots
             insert into live_sessions (stream_id, state, slots)
             select id, $2, least($3, coalesce(substring(metadata ->> 'slots' from '^[1-9][0-9]?$')::int, 1)) from streams where id = $1
             on conflict (stream_id) do update set state = $4, run_after = now(), slots = excluded.slots
-            where live_sessions.state = 'parked'
+            where live_sessions.state in ('parked', 'waiting')
             """,
             [
                 streamId,
@@ -81,6 +83,36 @@ public static class LiveSlots
             ct
         );
         return new(true, null);
+    }
+
+    /// <summary>Reserves slots for a broadcaster that has connected, or else lets its session wait for them.</summary>
+    /// <param name="mayWait">Whether its ingest records it, so that it needs no worker yet.</param>
+    /// <returns>Why the broadcaster is refused, or <see langword="null"/> if it is not.</returns>
+    public static async Task<string?> AdmitAsync(
+        LifecycleTransaction transaction,
+        string streamId,
+        bool mayWait,
+        StreamOptions options,
+        CancellationToken ct
+    )
+    {
+        if (await ReserveAsync(transaction, streamId, options, ct) is not { Reserved: false } slots)
+        {
+            return null;
+        }
+
+        var reason = slots.Refusal ?? NoWorker;
+        var wait = $"""
+            insert into live_sessions (stream_id, state, slots, wait_reason)
+            select $1, $2, 1, $3 from live_sessions l join streams s on s.id = l.stream_id join streams me on me.id = $1
+            where l.state = 'waiting'
+            having count(*) < $4 and count(*) filter (where {FairQueueing.OwnerOf("s")} = {FairQueueing.OwnerOf("me")}) < greatest(1, $5)
+            on conflict (stream_id) do update set state = $2, wait_reason = $3, run_after = now() where live_sessions.state = 'parked'
+            """;
+        var (state, share) = (LiveSessionLifecycle.Table.InitialName(LiveSessionTrigger.NoSlot), options.MaxWaiting * options.OwnerShare);
+        return mayWait && await transaction.Connection.ExecuteAsync(wait, [streamId, state, reason, options.MaxWaiting, share], ct) == 1
+            ? null
+            : reason;
     }
 
     private static string[] HoldingStates { get; } =

@@ -26,6 +26,7 @@ public static class LiveStoreServices
             .AddStore<IngestPresence>()
             .AddStore<ChannelStore>()
             .AddStore<ChannelBroadcasts>()
+            .AddStore<UnattendedBroadcasts>()
             .AddStore<WorkflowStore>();
 
     /// <summary>Adds what encodes streams.</summary>

@@ -128,6 +128,7 @@ public sealed partial class LiveStreamCleanup(
             with segments as (delete from live_segments where stream_id = $1),
             parts as (delete from live_parts where stream_id = $1),
             tracks as (delete from live_tracks where stream_id = $1),
+            pushes as (delete from live_pushes where stream_id = $1),
             recordings as (delete from live_recordings where stream_id = $1)
             update live_sessions set swept_at = now(), sweeps = sweeps + 1 where stream_id = $1
             """,

@@ -17,6 +17,14 @@ public sealed class StreamOptions
     [Range(1, 3600, ErrorMessage = "Streams:ResumeWithinSeconds must be between 1 and 3600.")]
     public double ResumeWithinSeconds { get; set; } = 20;
 
+    /// <summary>How long a recording waits for an ingest that has stopped reporting, in seconds.</summary>
+    [Range(1, 604_800, ErrorMessage = "Streams:IngestWaitSeconds must be between 1 and 604800.")]
+    public double IngestWaitSeconds { get; set; } = 600;
+
+    /// <summary>Broadcasts that can be recorded while they wait for a slot. <see cref="OwnerShare"/> applies to them too.</summary>
+    [Range(0, 10_000, ErrorMessage = "Streams:MaxWaiting must be between 0 and 10000.")]
+    public int MaxWaiting { get; set; } = 20;
+
     /// <summary>How long before <c>startTime</c> an encoder is reserved, in seconds.</summary>
     [Range(0, 3600, ErrorMessage = "Streams:LeadSeconds must be between 0 and 3600.")]
     public double LeadSeconds { get; set; } = 60;

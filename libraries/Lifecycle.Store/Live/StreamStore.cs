@@ -67,7 +67,8 @@ public sealed record StreamDetails(
     Takedown? Takedown,
     Guid? KeySalt,
     string? ChannelId,
-    bool IsRehearsal
+    bool IsRehearsal,
+    bool IsRecordingPending
 );
 
 /// <param name="LeftAt"><see langword="null"/> for the current step.</param>
@@ -80,13 +81,13 @@ public sealed record StreamAudience(bool All, Guid? OwnerId, string? ChannelId =
 /// <summary>Accepts and reads streams. <see cref="StreamTransitions"/> and <see cref="WorkflowStore"/> change them.</summary>
 public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, IOptions<StreamOptions> options)
 {
-    private const string Columns = """
+    private const string Columns = $"""
         s.id, s.owner_id, s.title, s.start_time, s.ingest_endpoints::text, s.metadata::text, s.accepted_at, s.status, s.status_reason,
         s.status_at, s.ready_at, s.live_at, s.ended_at, s.workflow_state, s.workflow_entered_at, s.workflow_attempt, s.workflow_error,
         s.playback_at, s.entitlement, s.video_id, l.recording_error, l.input_error, l.input_report::text,
         (select g.program_date_time + make_interval(secs => g.duration) from live_segments g
             where g.stream_id = s.id order by g.sequence desc limit 1),
-        s.takedown_reason, s.taken_down_at, s.key_salt, s.channel_id, s.is_rehearsal
+        s.takedown_reason, s.taken_down_at, s.key_salt, s.channel_id, s.is_rehearsal, l.state = 'recording', {PushProblems.Columns}
         """;
 
     /// <summary>
@@ -285,11 +286,12 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
             row.GetGuid(19),
             row.GetNullable<string>(20),
             row.GetNullable<string>(21),
-            row.GetNullable<string>(22) is { } report ? JsonSerializer.Deserialize(report, StreamJson.Default.InputReport) : null,
+            PushProblems.AddTo(row.GetNullable<string>(22) is { } report ? JsonSerializer.Deserialize(report, StreamJson.Default.InputReport) : null, row, 30),
             row.GetNullable<DateTime?>(23),
             Takedown.Read(row, 24),
             row.GetNullable<Guid?>(26),
             row.GetNullable<string>(27),
-            row.GetBoolean(28)
+            row.GetBoolean(28),
+            row.GetNullable<bool>(29)
         );
 }

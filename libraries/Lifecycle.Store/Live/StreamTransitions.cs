@@ -243,7 +243,9 @@ public sealed class StreamTransitions(IOptions<StreamOptions> options)
     public static async Task EndSessionAsync(LifecycleTransaction transaction, LockedSession session, CancellationToken ct)
     {
         var recorded = await transaction.Connection.ScalarAsync<bool>(
-            "select exists (select from live_recordings where stream_id = $1)",
+            """
+            select exists (select from live_recordings where stream_id = $1) or exists (select from live_pushes where stream_id = $1)
+            """,
             [session.StreamId],
             ct
         );

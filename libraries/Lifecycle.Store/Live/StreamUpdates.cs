@@ -35,9 +35,7 @@ public sealed class StreamUpdates(LifecycleDatabase database, StreamTransitions 
             return new(TransitionOutcome.AlreadyThere, wanted, await StatusAtAsync(transaction, streamId, ct));
         }
 
-        // Only the first confirmation counts. Once the workflow has given up, the stream can no longer become READY.
-        var givenUp = stream.Confirmation == StreamConfirmation.Failed || stream.Workflow == WorkflowState.HandleProvisionFailure;
-        if (TriggerOf(stream.Status, wanted) is not { } trigger || (wanted == StreamStatus.Ready && givenUp))
+        if (TriggerOf(stream.Status, wanted) is not { } trigger || (wanted == StreamStatus.Ready && IsGivenUp(stream)))
         {
             return new(TransitionOutcome.NotAllowed, stream.Status, default);
         }
@@ -88,16 +86,28 @@ public sealed class StreamUpdates(LifecycleDatabase database, StreamTransitions 
         return true;
     }
 
-    /// <summary>Ends a stream: as COMPLETE if it is live, otherwise as FAILED.</summary>
-    internal async Task EndAsync(LifecycleTransaction transaction, string streamId, string reason, CancellationToken ct)
+    /// <summary>Ends a stream: as COMPLETE if it is live or its ingest has recorded it, otherwise as FAILED.</summary>
+    internal async Task EndAsync(LifecycleTransaction transaction, string streamId, string? reason, CancellationToken ct)
     {
-        if (await StreamTransitions.LockAsync(transaction, streamId, ct) is { } stream && !StreamLifecycle.IsOver(stream.Status))
+        while (await StreamTransitions.LockAsync(transaction, streamId, ct) is { } stream && !StreamLifecycle.IsOver(stream.Status))
         {
-            var end = stream.Status == StreamStatus.Live ? StreamStatus.Complete : StreamStatus.Failed;
-            await ApplyAsync(transaction, stream, TriggerOf(stream.Status, end)!.Value, end, reason, ct);
+            // The specification reaches COMPLETE only by way of READY and LIVE.
+            var next = stream.Status switch
+            {
+                StreamStatus.Live => StreamStatus.Complete,
+                _ when IsGivenUp(stream) || !await UnattendedBroadcasts.HasMediaAsync(transaction, streamId, ct) => StreamStatus.Failed,
+                StreamStatus.Ready => StreamStatus.Live,
+                _ => StreamStatus.Ready,
+            };
+            var trigger = TriggerOf(stream.Status, next)!.Value;
+            await ApplyAsync(transaction, stream, trigger, next, StreamLifecycle.IsOver(next) ? reason : null, ct);
             await StreamTransitions.WakeAsync(transaction, stream, ct);
         }
     }
+
+    /// <summary>Only the first confirmation counts. Once the workflow has given up, the stream can no longer become READY.</summary>
+    private static bool IsGivenUp(LockedStream stream) =>
+        stream.Confirmation == StreamConfirmation.Failed || stream.Workflow == WorkflowState.HandleProvisionFailure;
 
     private static StreamTrigger? TriggerOf(StreamStatus from, StreamStatus wanted) =>
         StreamLifecycle.Table.Transitions.FirstOrDefault(move => move.From == from && move.To == wanted)?.Trigger;

@@ -84,6 +84,9 @@ public sealed record VideoDetails(
 
     /// <summary>The poster that the owner chose.</summary>
     public StoredObject? Poster { get; init; }
+
+    /// <summary>What a broadcast's recording lacks. Empty once its file was replaced.</summary>
+    public IReadOnlyList<string> RecordingLosses { get; init; } = [];
 }
 
 public sealed partial class VideoStore(LifecycleDatabase database)
@@ -97,13 +100,13 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             {OwnerFields.Columns}, coalesce(v.ready_at, p.created_at), {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql},
         v.takedown_reason, v.taken_down_at,
         v.version, {ServedRange.Columns}, v.source_key, v.poster::text, v.allows_download, {CaptionRows.TracksSql}, {IsSeekableSql},
-        {AccessSql.Video}
+        {AccessSql.Video}, case when v.source_key is null then v.recording_losses end
         """;
 
     internal const string Tables = "from videos v left join video_versions p on p.video_id = v.id and p.version = v.version";
 
     /// <summary>The index of the first column after <see cref="Columns"/>.</summary>
-    internal const int ColumnCount = 34;
+    internal const int ColumnCount = 35;
 
     public Task<VideoDetails?> FindAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync($"{Select} where v.id = $1 and v.state = any($2)", [videoId, VideoLifecycle.VisibleNames], Map, ct);
@@ -240,6 +243,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             SourceKey = row.GetNullable<string>(26) ?? ObjectKeys.Source(row.GetGuid(0)),
             Poster = PosterOf(row, 27),
             Captions = CaptionRows.ReadTracks(row, 29),
+            RecordingLosses = row.GetNullable<string[]>(34) ?? [],
         };
 
     private static StoredObject? PosterOf(NpgsqlDataReader row, int column) =>

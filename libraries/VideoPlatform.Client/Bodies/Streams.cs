@@ -26,6 +26,9 @@ public sealed record LiveStreamInfo(
 
     public bool Rehearsal { get; init; }
 
+    /// <summary>Whether the broadcast is over, and its recording is no video yet.</summary>
+    public bool RecordingPending { get; init; }
+
     public IReadOnlyDictionary<string, string>? Metadata { get; init; }
 
     [JsonIgnore]

@@ -8,7 +8,7 @@ namespace VideoPlatform.Media.Live;
 /// <summary>Probes the beginning of an input with ffprobe. The bytes read are kept for the encoder.</summary>
 internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
 {
-    private const int MaxBytes = 8 << 20;
+    public const int MaxBytes = 8 << 20;
 
     /// <summary>Enough pictures to find their rate.</summary>
     private static readonly TimeSpan _first = TimeSpan.FromMilliseconds(700);
@@ -17,6 +17,9 @@ internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
     private static readonly TimeSpan _most = TimeSpan.FromSeconds(8);
 
     private static readonly MediaSettings _limits = new() { StallTimeoutSeconds = 60 };
+
+    /// <summary>Whether a failure that may not be the input's, such as a killed ffprobe, is thrown and refuses nothing.</summary>
+    public bool ThrowsIfUnsure { get; init; }
 
     /// <param name="folder">For the probed file. ffprobe's user must have access.</param>
     public async Task<IMediaAnalysis> ProbeAsync(EncoderQueue input, string folder, CancellationToken ct)
@@ -60,7 +63,7 @@ internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
         {
             return await new SourceProbe(ffmpeg, _limits, folder, niceness: 0).ProbeAsync(path, format, ct);
         }
-        catch (MediaFailureException failure) when (failure.Failure.Category is not (FailureCategory.Storage or FailureCategory.Timeout))
+        catch (MediaFailureException failure) when (ThrowsIfUnsure ? failure.Failure.Category is FailureCategory.Media : failure.Failure.Category is not (FailureCategory.Storage or FailureCategory.Timeout))
         {
             return null;
         }

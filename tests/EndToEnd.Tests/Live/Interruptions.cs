@@ -46,7 +46,7 @@ public sealed class Interruptions(Platform platform)
         Assert.Equal((0, ""), await broadcaster.FinishAsync());
         await viewer.EndAsync(_endsWithin);
         Assert.Equal(1, viewer.Discontinuities);
-        Assert.Single(await GapsAsync(await stream.RecordedAsync(), broadcaster.Sent));
+        Assert.Empty(await GapsAsync(await stream.RecordedAsync(), broadcaster.Sent));
     }
 
     /// <summary>The broker is killed after the first event. The others wait in the outbox, and the broadcast is not affected.</summary>

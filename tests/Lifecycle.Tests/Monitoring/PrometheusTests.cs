@@ -54,6 +54,7 @@ public sealed partial class PrometheusTests(Servers servers)
         );
         using var client = LocalClient.Create(new($"http://127.0.0.1:{metricsPort}"));
         var used = MetricName().Matches(_rules).Select(match => match.Value).ToList();
+        used.RemoveAll(name => name.Contains("_spool_", StringComparison.Ordinal)); // SpoolTests finds them at the ingest
         Assert.NotEmpty(used);
 
         await Poll.UntilAsync(MissingAsync, missing => missing.Length == 0, Timely.Within(30), "all metrics");

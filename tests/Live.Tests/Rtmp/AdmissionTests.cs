@@ -84,11 +84,12 @@ public sealed class AdmissionTests
 
         using var again = await host.PublishAsync();
         await Task.WhenAll(dead.ClosedAsync(), host.CalledAsync("publish-done"));
-        await again.SendAsync(Video(40), Command("deleteStream"));
+        await again.SendAsync(Video(40));
         await again.PingAsync();
 
         AssertSame([Video(0)], await worker.BroadcastAsync());
         using var reconnected = await host.PlayAsync($"{IngestHost.Path}&backlog=1");
+        await again.SendAsync(Command("deleteStream"));
         AssertSame([Video(40)], await reconnected.ExpectAsync("NetStream.Play.UnpublishNotify"));
     }
 

@@ -11,7 +11,7 @@ public sealed class BacklogTests
     private static readonly RtmpMessage _header = Video(0, "1700");
 
     [Fact]
-    public async Task A_late_worker_gets_each_push_whole_and_once()
+    public async Task A_late_worker_gets_the_running_push_from_its_beginning_and_once()
     {
         await using var host = await IngestHost.StartAsync();
         using var first = await host.PublishAsync();
@@ -22,10 +22,8 @@ public sealed class BacklogTests
         await second.PingAsync();
 
         using var worker = await PlayAsync(host);
-        AssertSame([_header, Video(40)], await worker.ExpectAsync(Ended));
-        using var again = await PlayAsync(host);
         await second.SendAsync(Video(120), Command("deleteStream"));
-        AssertSame([_header, Video(80), Video(120)], await again.ExpectAsync(Ended));
+        AssertSame([_header, Video(80), Video(120)], await worker.ExpectAsync(Ended));
 
         using var afterwards = await PlayAsync(host);
         (await host.PublishAsync()).Dispose();
@@ -37,10 +35,11 @@ public sealed class BacklogTests
     {
         await using var host = await IngestHost.StartAsync("MaxMessageBytes=65536", "MaxBacklogBytes=131072");
         using var publisher = await host.PublishAsync();
-        var frames = Array.ConvertAll([0u, 40u, 80u], time => Video(time, moreBytes: 40_000));
-        await publisher.SendAsync([_header, .. frames, Command("deleteStream")]);
+        var frames = Array.ConvertAll([0u, 40u, 80u], time => Video(time, moreBytes: 12_000));
+        await publisher.SendAsync([_header, .. frames]);
         await publisher.PingAsync();
         using var worker = await PlayAsync(host);
+        await publisher.SendAsync(Command("deleteStream"));
         AssertSame([_header, .. frames[1..]], await worker.ExpectAsync(Ended));
     }
 

@@ -59,23 +59,33 @@ internal sealed class Ingest : IAsyncDisposable
         return process;
     }
 
+    public async Task PushAsync(string name, IEnumerable<(uint DueMilliseconds, FlvTag Tag)> tags) =>
+        Assert.True(await PushToAsync(UrlOf(name), tags));
+
     /// <summary>Pushes tags unchanged, each when it is due. ffmpeg only carries the bytes, so it repairs no fault.</summary>
-    public async Task PushAsync(string name, IEnumerable<(uint DueMilliseconds, FlvTag Tag)> tags)
+    /// <returns>False if the server has closed the connection.</returns>
+    public static async Task<bool> PushToAsync(string url, IEnumerable<(uint DueMilliseconds, FlvTag Tag)> tags)
     {
-        var arguments = $"-v error -f data -i pipe:0 -map 0 -c copy -flush_packets 1 -f data {UrlOf(name)}".Split(' ');
-        var process = Process.Start(new ProcessStartInfo("ffmpeg", arguments) { RedirectStandardInput = true })!;
-        _broadcasters.Add(process);
+        var arguments = $"-v error -f data -i pipe:0 -map 0 -c copy -flush_packets 1 -f data {url}".Split(' ');
+        using var process = Process.Start(new ProcessStartInfo("ffmpeg", arguments) { RedirectStandardInput = true })!;
         var (time, began) = (TimeProvider.System, TimeProvider.System.GetTimestamp());
-        await process.StandardInput.BaseStream.WriteAsync(FlvFiles.Header);
-        foreach (var (due, tag) in tags)
+        try
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, due - time.GetElapsedTime(began).TotalMilliseconds)), time);
-            await process.StandardInput.BaseStream.WriteAsync(tag.ToBytes());
+            await using var input = process.StandardInput.BaseStream;
+            await input.WriteAsync(FlvFiles.Header);
+            foreach (var (due, tag) in tags)
+            {
+                await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, due - time.GetElapsedTime(began).TotalMilliseconds)), time);
+                await input.WriteAsync(tag.ToBytes());
+            }
+        }
+        catch (IOException)
+        {
+            return false;
         }
 
-        process.StandardInput.Close();
         await process.WaitForExitAsync();
-        Assert.Equal(0, process.ExitCode);
+        return process.ExitCode == 0;
     }
 
     /// <summary>Waits for an SRT caller, then sends it a file in real time.</summary>

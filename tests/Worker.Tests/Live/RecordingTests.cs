@@ -62,7 +62,7 @@ public sealed class RecordingTests(Servers servers)
             var content = await File.ReadAllBytesAsync(path, Ct);
             foreach (var piece in content.Chunk((content.Length / 2) + 1))
             {
-                var key = ObjectKeys.StreamOutput(id, 1, $"{(kind == "silence" ? RecordingJoiner.Mute : "input")}-{++sequence}.ts");
+                var key = ObjectKeys.StreamOutput(id, 1, $"{(kind == "silence" ? RecordedParts.Mute : "input")}-{++sequence}.ts");
                 await store.Get<ObjectStore>().PutAsync(key, new MemoryStream(piece), Ct);
                 await store.ExecuteAsync(
                     "insert into live_recordings (stream_id, sequence, generation, object_key, bytes) values ($1, $2, $3, $4, $5)",

@@ -27,7 +27,7 @@ public sealed class SessionTests(Servers servers) : IAsyncLifetime
         (_queue, _segments, _recordings) = (
             new(_store.Database, moves),
             new(_store.Database, moves),
-            new(_store.Database, Options.Create(new VideoOptions()))
+            new(_store.Database, moves, Options.Create(new VideoOptions()))
         );
     }
 
@@ -241,7 +241,7 @@ public sealed class SessionTests(Servers servers) : IAsyncLifetime
         Assert.False(await _queue.CompleteAsync(session, TimeSpan.FromSeconds(20), null, Ct)); // READY is not published yet
         await _store.TellReadyAsync(id);
         Assert.False(await _queue.CompleteAsync(session, TimeSpan.FromMinutes(5), null, Ct));
-        await new IngestPresence(_store.Database).TryAddPublisherAsync(id, "", Ct);
+        await new IngestPresence(_store.Database).TryAddPublisherAsync(id, "", isSpooled: false, Ct);
         Assert.False(await _queue.CompleteAsync(session, TimeSpan.FromSeconds(20), null, Ct)); // it is back, and its media is to come
         await _store.ExecuteAsync("update live_sessions set published_at = now() - interval '26 s' where stream_id = $1", id);
         Assert.True(await _queue.CompleteAsync(session, TimeSpan.FromSeconds(20), null, Ct));
@@ -317,8 +317,8 @@ public sealed class SessionTests(Servers servers) : IAsyncLifetime
         var session = await ClaimAsync();
         using MemoryStream content = new([1, 2, 3]);
         await _store.Get<ObjectStore>().PutAsync(ObjectKeys.StreamOutput(id, 1, "x"), content, Ct);
-        Assert.True(await _recordings.FinishAsync(session, 188, Ct));
-        Assert.False(await _recordings.FinishAsync(session, 188, Ct));
+        Assert.True(await _recordings.FinishAsync(session, 188, [], Ct));
+        Assert.False(await _recordings.FinishAsync(session, 188, [], Ct));
         var video = Guid.Parse((await _store.StreamAsync(id, "video_id"))!);
         Assert.Equal("UPLOADED", await _store.ScalarAsync<string>("select state from videos where id = $1", video));
         Assert.Equal(3, await _store.ScalarAsync<long>("select count(*) from video_history where video_id = $1", video));

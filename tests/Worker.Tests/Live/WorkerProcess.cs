@@ -42,13 +42,7 @@ internal sealed class WorkerProcess : IAsyncDisposable
 
     public string Output => _process.Output;
 
-    public int PeakMebibytes =>
-        int.Parse(
-            File.ReadLines($"/proc/{Pid}/status")
-                .Single(line => line.StartsWith("VmHWM:", StringComparison.Ordinal))
-                .Split(' ', StringSplitOptions.RemoveEmptyEntries)[^2],
-            CultureInfo.InvariantCulture
-        ) / 1024;
+    public int PeakMebibytes => _process.PeakMebibytes;
 
     /// <summary>Returns its encoders' process ids, at any depth below the sandbox.</summary>
     public IReadOnlyList<int> Encoders()

@@ -111,6 +111,7 @@ ingest:
   <<: *service
   LIVE_API: {{ $r }}-live-api:8080
   RTMP_PORT: 1935
+  STATE_DIRECTORY: /data
   Ingest__AdvertisedHost: $(POD_IP)
   Ingest__Secret: $(STREAM_PLAY_SECRET)
   {{- if .Values.rtmps.tlsSecret }}

@@ -78,6 +78,9 @@ spec:
       env: {{- $environment | trim | nindent 8 }}
       volumeMounts:
         - { name: scratch, mountPath: /tmp }
+        {{- with .scratchAt }}
+        - { name: scratch, mountPath: {{ . }} }
+        {{- end }}
         {{- range $index, $folder := .writes }}
         - { name: writes-{{ $index }}, mountPath: {{ $folder }} }
         {{- end }}

@@ -2,13 +2,15 @@
 {{- if or $.Values.chunkStore.enabled (not (has $name (list "storage-metadata" "storage-node" "smart-client"))) }}
 {{- with dict "root" $ "name" $name "own" $own }}
 {{- $isNode := eq $name "storage-node" }}
-{{- if $isNode }}{{ $_ := set . "data" "/data" }}{{ end }}
+{{- $hasVolume := not (empty $own.volume) }}
+{{- if $hasVolume }}{{ $_ := set . "data" "/data" }}{{ end }}
 {{- if eq $name "gateway" }}{{ $_ := set . "user" 33 }}{{ end }}
 {{- if eq $name "ingest" }}{{ $_ := set . "tlsSecret" $.Values.rtmps.tlsSecret }}{{ end }}
+{{- if and (eq $name "ingest") (not $hasVolume) }}{{ $_ := set . "scratchAt" "/data" }}{{ end }}
 {{- include "videoplatform.component" . }}
 ---
 apiVersion: apps/v1
-kind: {{ ternary "StatefulSet" "Deployment" $isNode }}
+kind: {{ ternary "StatefulSet" "Deployment" $hasVolume }}
 {{ include "videoplatform.metadata" . }}
   annotations: { videoplatform/format: "4" }
 spec:
@@ -16,7 +18,7 @@ spec:
   replicas: {{ .replicas }}
   {{- end }}
   selector: { matchLabels: {{ include "videoplatform.labels" . }} }
-  {{- if $isNode }}
+  {{- if $hasVolume }}
   serviceName: {{ .fullName }}
   podManagementPolicy: Parallel
   ordinals: { start: 1 }

@@ -17,7 +17,8 @@ internal readonly record struct FlvTag(byte Type, uint Milliseconds, byte[] Body
 }
 
 /// <summary>Reads the tags of an FLV stream. A tag has at most 16 MiB, and so does the buffer.</summary>
-internal sealed class FlvReader : IInputReader
+/// <param name="hasHeader">False if the bytes begin with a tag.</param>
+internal sealed class FlvReader(bool hasHeader = true) : IInputReader
 {
     private const int FileHeaderBytes = 9;
     private const int TagHeaderBytes = 11;
@@ -26,7 +27,7 @@ internal sealed class FlvReader : IInputReader
     private const int TrailerBytes = 4;
 
     private readonly InputBuffer _buffer = new();
-    private bool _isOpen;
+    private bool _isOpen = !hasHeader;
 
     public void Add(ReadOnlySpan<byte> bytes) => _buffer.Add(bytes);
 

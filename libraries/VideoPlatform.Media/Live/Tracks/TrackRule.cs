@@ -62,6 +62,10 @@ internal sealed class TrackRule
 
     public InputHealth Health { get; } = new();
 
+    /// <summary>The media that was left out before the first key frame.</summary>
+    public double SkippedSeconds =>
+        (double)Math.Max(_firstKey - _firstPicture ?? 0, _firstKey - SoundBefore - _firstSound ?? 0) / TrackClock.Second;
+
     /// <summary>Position of the broadcast in ticks of its timeline.</summary>
     public long Last => Math.Max(_pictureClock.Last, _soundClock.Last);
 
