@@ -91,8 +91,13 @@ internal sealed class AudienceEndpoints(
             channel is null ? stream.StartTime
             : channel.NextStartAt > stream.StartTime.AddHours(1) || channel.NextStartAt > time.GetUtcNow().UtcDateTime ? channel.NextStartAt
             : null;
-        var manifest = $"/stream/{(stream.State == "recorded" ? stream.VideoId : stream.Id)}/manifest{query}";
-        return new(channel?.Title ?? stream.Title, stream.State, start, stream.Viewers, stream.Id, stream.IsPlayable ? manifest : null);
+        var manifest = stream switch
+        {
+            { State: "recorded" } => $"/stream/{stream.VideoId}/manifest{query}",
+            { PrefersRecording: true } => $"/stream/{stream.VideoId}/manifest?seekable=1{query.Replace('?', '&')}",
+            _ => stream.IsPlayable ? $"/stream/{stream.Id}/manifest{query}" : null,
+        };
+        return new(channel?.Title ?? stream.Title, stream.State, start, stream.Viewers, stream.Id, manifest);
     }
 
     /// <returns>The credential for addresses, or <see langword="null"/> if the request lacks it.</returns>

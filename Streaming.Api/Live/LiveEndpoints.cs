@@ -87,6 +87,7 @@ internal sealed class LiveEndpoints(
             {
                 { Stream.IsSwept: true } => Problems.UnknownVideo.ToResult().ExecuteAsync(context),
                 { NotReady: { } problem } => problem.ExecuteAsync(context),
+                { HasReplay: true } => ReplayAsync(context, null),
                 _ when view.Multivariant(grant) is { } playlist => SendAsync(context, view, playlist, grant),
                 _ => Problems.UnknownTrack.ToResult().ExecuteAsync(context),
             }
@@ -105,9 +106,21 @@ internal sealed class LiveEndpoints(
         // A player that has the live playlist when the recording becomes ready can play it to its end.
         await (
             view is { NotReady: { } problem, Stream.IsSwept: false } ? problem.ExecuteAsync(context)
+            : view.HasReplay && context.TrackName().Split(LivePresentation.ReplayPrefix) is ["", var track] ? ReplayAsync(context, track)
             : view.FindPlaylist(context.TrackName(), grant) is { } playlist ? SendAsync(context, view, playlist, grant, reload)
             : Problems.UnknownTrack.ToResult().ExecuteAsync(context)
         );
+    }
+
+    /// <param name="track"><see langword="null"/> for the multivariant playlist.</param>
+    private async Task ReplayAsync(HttpContext context, string? track)
+    {
+        var answer = await streams.Open(context.RouteValue("id"), isReplay: true).ReadAsync().WaitAsync(context.RequestAborted);
+        if (await PermittedAsync(context, answer) is var (view, grant))
+        {
+            var playlist = track is null ? view.Multivariant(grant) : view.FindPlaylist(track, grant);
+            await (playlist is null ? Problems.UnknownTrack.ToResult().ExecuteAsync(context) : SendAsync(context, view, playlist, grant));
+        }
     }
 
     private async Task SegmentAsync(HttpContext context)

@@ -8,36 +8,41 @@ internal static class LivePresentation
     /// <summary>The same for all streams, because it must not change during a stream (RFC 8216, 6.2.1).</summary>
     public const int TargetSeconds = 2;
 
+    /// <summary>A replay has playlists of its own, because a live one must never get back the segments that it has dropped.</summary>
+    public const string ReplayPrefix = "replay-";
+
     /// <summary>Segments shorter than half the target duration do not count for the peak bit rate (RFC 8216, 4.1).</summary>
     private const long MinForPeak = TargetSeconds * 1_000_000L / 2;
 
     /// <summary>Finished segments whose parts are listed.</summary>
     private const int SegmentsWithParts = 3;
 
-    public static Presentation Of(LiveStreamRow stream, LiveTimeline timeline)
+    public static Presentation Of(LiveStreamRow stream, LiveTimeline timeline, bool isReplay = false)
     {
         if (timeline.Kept is not [.., { Generation: var newest }])
         {
             return new(PresentationKind.Live, TargetSeconds, stream.HasEnded, []);
         }
 
-        var edge = timeline.Parts.EdgeAfter(timeline.Kept[^1]);
+        var edge = isReplay ? null : timeline.Parts.EdgeAfter(timeline.Kept[^1]);
         var tracks = timeline.Generations.Prepend(newest).SelectMany(generation => generation.Tracks).DistinctBy(track => track.Name);
         return new(PresentationKind.Live, TargetSeconds, stream.HasEnded, [.. tracks.Select(track => track.Row).Select(Present)])
         {
             Query = stream.Resource.EntitlementQuery,
+            Prefix = isReplay ? ReplayPrefix : "",
             Edge = edge,
         };
 
         PresentedTrack Present(LiveTrackRow row)
         {
-            var (peak, average) = Rate(timeline, newest.IndexFor(row.Name, row.IsVideo));
+            var rated = (isReplay ? Array.Find(timeline.Kept, each => each.Generation.Number == row.Generation)?.Generation : null) ?? newest;
+            var (peak, average) = Rate(timeline, rated, rated.IndexFor(row.Name, row.IsVideo));
             var segments = SegmentsOf(timeline, row, hasParts: edge is not null);
             return new(row.Name, row.Codecs, peak, average, stream.HasEnded ? segments : segments.Concat(OpenSegmentOf(timeline, row)))
             {
                 Video = row.IsVideo ? new(row.Width ?? 0, row.Height ?? 0, row.FrameRate) : null,
                 Audio = row.IsVideo ? null : new("Audio", "und", Channels: 2, IsDefault: true),
-                IsRetired = row.Generation != newest.Number,
+                IsRetired = row.Generation != rated.Number,
             };
         }
     }
@@ -90,15 +95,14 @@ internal static class LivePresentation
         ];
 
     /// <summary>The peak is the encoder's limit, or the measured peak if that is higher. The average is measured.</summary>
-    private static (long Peak, long Average) Rate(LiveTimeline timeline, int index)
+    private static (long Peak, long Average) Rate(LiveTimeline timeline, LiveGeneration generation, int index)
     {
-        var newest = timeline.Window.Span[^1].Generation;
-        long peak = newest.Tracks[index].Row.Bandwidth,
+        long peak = generation.Tracks[index].Row.Bandwidth,
             bits = 0,
             microseconds = 0;
         foreach (var segment in timeline.Window.Span)
         {
-            if (segment.Generation == newest)
+            if (segment.Generation == generation)
             {
                 var file = segment.Files[index];
                 bits += file.Object.Bytes * 8;

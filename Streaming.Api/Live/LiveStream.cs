@@ -23,6 +23,9 @@ internal sealed record LiveReading(
 /// </summary>
 internal sealed partial class LiveStream(string id, LiveReading reading, Action<LiveStream> changed)
 {
+    /// <summary>More than the longest broadcast.</summary>
+    private const int ReplaySeconds = 25 * 3600;
+
     /// <summary>
     /// How long the last view is shown while the database is unavailable. Nothing can be added to a stream then, and players have about as
     /// much buffered.
@@ -42,6 +45,9 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
     private long _asOf;
 
     public string Id => id;
+
+    /// <summary>Whether it lists the whole broadcast.</summary>
+    public bool IsReplay { get; init; }
 
     /// <summary>The last view, of any age.</summary>
     public LiveView? Known => _view;
@@ -87,7 +93,7 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
 
     private async Task<LiveView?> RefreshAsync(CancellationToken ct)
     {
-        var window = reading.Streams.Value.DvrSeconds;
+        var window = IsReplay ? ReplaySeconds : reading.Streams.Value.DvrSeconds;
         var last = _view;
         var timeline = last is { Stream.IsSwept: false }
             ? last.Timeline
@@ -146,7 +152,8 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
         return new(
             changes.Stream,
             changes.Stream.IsSwept ? LiveTimeline.Begin(window, LiveStart.Beginning) : timeline.With(changes),
-            reading.Metrics
+            reading.Metrics,
+            IsReplay
         );
     }
 

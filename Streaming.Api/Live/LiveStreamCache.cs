@@ -6,16 +6,17 @@ namespace Streaming.Api.Live;
 /// </summary>
 internal sealed class LiveStreamCache(LiveReading reading, IOptions<LiveOptions> options)
 {
-    private readonly ConcurrentDictionary<string, LiveStream> _streams = new();
+    private readonly ConcurrentDictionary<(string Id, bool IsReplay), LiveStream> _streams = new();
     private readonly Lock _trimming = new();
 
     /// <param name="id">A valid id, of a stream that need not exist.</param>
-    public LiveStream Open(string id)
+    /// <param name="isReplay">Whether the whole broadcast is wanted instead of its window.</param>
+    public LiveStream Open(string id, bool isReplay = false)
     {
-        if (!_streams.TryGetValue(id, out var stream))
+        if (!_streams.TryGetValue((id, isReplay), out var stream))
         {
-            LiveStream opened = new(id, reading, Changed) { LastUsed = reading.Time.GetTimestamp() };
-            stream = _streams.GetOrAdd(id, opened);
+            LiveStream opened = new(id, reading, Changed) { IsReplay = isReplay, LastUsed = reading.Time.GetTimestamp() };
+            stream = _streams.GetOrAdd((id, isReplay), opened);
             if (stream == opened)
             {
                 reading.Metrics.Opened();
@@ -69,7 +70,7 @@ internal sealed class LiveStreamCache(LiveReading reading, IOptions<LiveOptions>
 
     private void Drop(LiveStream stream)
     {
-        if (_streams.TryRemove(new(stream.Id, stream)))
+        if (_streams.TryRemove(new((stream.Id, stream.IsReplay), stream)))
         {
             reading.Metrics.Dropped();
         }

@@ -8,7 +8,7 @@ namespace Streaming.Api.Live;
 /// A stream at one moment; immutable. Each playlist is rendered once, when it is first requested. Only those of a private stream are
 /// rendered for each request, because they contain the viewer's token.
 /// </summary>
-internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, LivePlaybackMetrics metrics)
+internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, LivePlaybackMetrics metrics, bool isReplay = false)
 {
     /// <summary>For a stream that is over and has nothing to show.</summary>
     private const int OverRetrySeconds = 60;
@@ -19,7 +19,7 @@ internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, Live
     /// </summary>
     private const int BytesPerFile = 900;
 
-    private readonly Lazy<Presentation> _presentation = new(() => LivePresentation.Of(stream, timeline));
+    private readonly Lazy<Presentation> _presentation = new(() => LivePresentation.Of(stream, timeline, isReplay));
 
     /// <summary>By the track's name. The multivariant playlist has the empty one.</summary>
     private readonly ConcurrentDictionary<string, Lazy<ServedText?>> _playlists = new();
@@ -30,6 +30,9 @@ internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, Live
 
     /// <summary><see langword="null"/> unless the stream has low latency.</summary>
     public LiveEdge? Edge => _presentation.Value.Edge;
+
+    /// <summary>Whether the broadcast is over, and longer than the window.</summary>
+    public bool HasReplay => stream.HasEnded && timeline.Window.Span is [{ Sequence: > 0 }, ..];
 
     /// <summary>Why there is no playlist, or <see langword="null"/> if there is one.</summary>
     public ProblemResult? NotReady { get; } =

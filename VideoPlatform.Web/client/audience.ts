@@ -1,5 +1,6 @@
 // Follows a stream or a channel on a viewer's page. The status is cheap to poll; the page is fetched again only when it has changed.
 import type Hls from 'hls.js';
+import { keep } from './kept.js';
 import { refresh } from './parts.js';
 import { t } from './texts.js';
 
@@ -34,6 +35,9 @@ async function poll(): Promise<void> {
   const isSameStream = status.streamId === screen.dataset.stream;
   if (isSameStream && status.state === screen.dataset.state && announced === announcement && !status.manifest === !video) return;
   if (isSameStream && status.state === 'recorded' && isPlaying && video.readyState > 2) return; // a viewer who is behind sees the end
+  if (isSameStream && video?.currentTime && !video.closest('[data-live]')) {
+    keep(`watch:${status.manifest?.split('/')[2]}`, { at: video.currentTime, on: Date.now() }); // the recording continues the replay
+  }
   if (await refresh()) announced = announcement;
   if (!video?.isConnected) video?.api?.destroy();
 }

@@ -1,8 +1,11 @@
+using Lifecycle.Store.Videos;
+
 namespace Lifecycle.Store.Live;
 
 /// <summary>A stream as its viewers may know it.</summary>
 /// <param name="State">scheduled, live, interrupted, ended, recorded or cancelled.</param>
 /// <param name="IsPlayable">Whether its manifest leads to live segments or to the recording.</param>
+/// <param name="PrefersRecording">Whether the unfinished recording can be played, and has much that the live segments lack.</param>
 public sealed record ShownStream(
     string Id,
     string Title,
@@ -11,7 +14,8 @@ public sealed record ShownStream(
     bool IsPlayable,
     Guid VideoId,
     int Viewers,
-    AccessResource Resource
+    AccessResource Resource,
+    bool PrefersRecording
 );
 
 public sealed record ShownChannel(string Title, DateTime? NextStartAt, AccessResource Resource);
@@ -30,13 +34,15 @@ public sealed class LiveAudience(LifecycleDatabase database)
     private const string StreamSql = $"""
         select s.id, s.title, s.start_time,
             case when v.state = 'READY' then 'recorded'
-                when s.status = 'FAILED' and coalesce(l.generation, 0) = 0 and v.id is null then 'cancelled'
+                when s.status = 'FAILED' and coalesce(l.generation, 0) = 0 and v.id is null and l.state is distinct from 'recording'
+                    then 'cancelled'
                 when s.status in ('COMPLETE', 'FAILED') then 'ended'
                 when coalesce(l.generation, 0) = 0 then 'scheduled'
                 when l.input_at < now() - interval '10 s' then 'interrupted' else 'live' end,
             (v.state = 'READY' or s.playback_at is not null and exists (select from live_segments where stream_id = s.id)) is true,
             s.video_id, {Viewers},
-            coalesce(s.entitlement, s.metadata ->> 'entitlement'), {AccessSql.Stream}
+            coalesce(s.entitlement, s.metadata ->> 'entitlement'), {AccessSql.Stream},
+            (v.probe ->> 'durationSeconds')::float8 > l.media_milliseconds / 1000 + 10 and {VideoStore.IsSeekableSql}
         from streams s left join live_sessions l on l.stream_id = s.id left join videos v on v.id = s.video_id
         where s.taken_down_at is null and coalesce(s.persisted_at, s.playback_at) is not null and v.state is distinct from 'DELETED'
         """;
@@ -64,7 +70,8 @@ public sealed class LiveAudience(LifecycleDatabase database)
                 AccessSql.Read(row.GetString(0), row, 8) with
                 {
                     Entitlement = row.GetNullable<string>(7),
-                }
+                },
+                row.GetNullable<bool>(11)
             ),
             ct
         );

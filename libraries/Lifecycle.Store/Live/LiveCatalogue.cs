@@ -7,10 +7,15 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
 {
     private const string ContentType = "video/mp4";
 
-    /// <summary>The stream is shown like its recording: not to everyone if that is private, and not at all if it was deleted.</summary>
+    /// <summary>
+    /// The stream is shown like its recording: not to everyone if that is private, and not at all if it was deleted, trimmed or replaced.
+    /// </summary>
     private const string StreamSql = $"""
         select s.status, s.playback_at is not null, s.entitlement, s.video_id, l.state,
-            l.swept_at is not null or coalesce(v.state = 'DELETED', false), v.state,
+            l.swept_at is not null or coalesce(v.state = 'DELETED', false) or v.source_key is not null or exists (
+                select from video_versions p
+                where p.video_id = v.id and p.version = v.version and (p.range_start > 0 or p.range_end is not null)),
+            v.state,
             case when l.held_until > now() then l.held_until end, {AccessSql.Stream}
         from streams s left join live_sessions l on l.stream_id = s.id left join videos v on v.id = s.video_id where s.id = $1
             and s.taken_down_at is null

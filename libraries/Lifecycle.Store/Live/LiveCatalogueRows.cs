@@ -22,7 +22,7 @@ public sealed record LiveStart(LivePosition After, int EarlierGenerations)
 /// <summary>The state of a stream, as its viewers need it.</summary>
 /// <param name="IsOpen">Whether the workflow has decided who can watch.</param>
 /// <param name="HasEnded">Whether no segment can follow: no worker holds the lease, and none can claim it.</param>
-/// <param name="IsSwept">Whether its segments were removed, or will be because the recording was deleted.</param>
+/// <param name="IsSwept">Whether its segments were removed, or will be because the recording was deleted or edited.</param>
 /// <param name="IsRecorded">Whether the recording is a READY video.</param>
 /// <param name="HeldUntil">If set, no reader sees a later segment, or the end, before this time.</param>
 public sealed record LiveStreamRow(

@@ -6,19 +6,18 @@ namespace Lifecycle.Store.Live;
 /// <summary>
 /// Removes a finished stream's live objects, including those of lost leases, and its segment rows. It waits until the recording has been a
 /// READY video for a while, or will never become one. Objects are removed first: after a crash the rows remain, and the next pass repeats
-/// the removal. Of a running broadcast, it removes the segments that no player can still request; the recording contains them.
+/// the removal. Of a running broadcast, it removes old parts. Its segments stay, because they are its replay.
 /// </summary>
 public sealed partial class LiveStreamCleanup(
     LifecycleDatabase database,
     ObjectStore objects,
-    LiveCatalogue catalogue,
     IOptions<StreamOptions> options,
     ILogger<LiveStreamCleanup> logger
 )
 {
     private const int Batch = 10;
 
-    /// <summary>Segments that one pass removes per stream. The next pass continues.</summary>
+    /// <summary>Parts that one pass removes per stream. The next pass continues.</summary>
     private const int MaxTrimmed = 1000;
 
     /// <summary>How long the pieces of a recording that did not become a video are kept, for manual recovery.</summary>
@@ -35,48 +34,12 @@ public sealed partial class LiveStreamCleanup(
 
         foreach (var streamId in await RunningAsync(ct))
         {
-            await TrimAsync(streamId, ct);
             await TrimPartsAsync(streamId, ct);
         }
     }
 
     private Task<List<string>> RunningAsync(CancellationToken ct) =>
         database.Source.ListAsync("select stream_id from live_sessions where state = 'encoding'", [], row => row.GetString(0), ct);
-
-    /// <summary>
-    /// Removes the segments that no player can still request. The first set stays, because the broadcast's age is read from it.
-    /// </summary>
-    private async Task TrimAsync(string streamId, CancellationToken ct)
-    {
-        var start = await catalogue.StartAsync(streamId, options.Value.KeptSeconds, ct);
-        await using var transaction = await database.BeginAsync(ct);
-        var connection = transaction.Connection;
-        if (!await DeletionHold.AllowsAsync(connection, ct))
-        {
-            return;
-        }
-
-        var behind = await connection.ListAsync(
-            """
-            select sequence, object_key from live_segments where stream_id = $1 and sequence > 0 and sequence <= $2
-            order by sequence limit $3
-            """,
-            [streamId, start.After.Sequence, MaxTrimmed],
-            row => (Sequence: row.GetInt64(0), Key: row.GetString(1)),
-            ct
-        );
-        if (behind is [.., var last])
-        {
-            await connection.AllowIdleAsync(ct);
-            await objects.DeleteAsync([.. behind.Select(segment => segment.Key)], ct);
-            await connection.ExecuteAsync(
-                "delete from live_segments where stream_id = $1 and sequence > 0 and sequence <= $2 and object_key = any($3)",
-                [streamId, last.Sequence, behind.Select(segment => segment.Key).ToArray()],
-                ct
-            );
-            await transaction.CommitAsync(ct);
-        }
-    }
 
     private async Task TrimPartsAsync(string streamId, CancellationToken ct)
     {
@@ -99,6 +62,7 @@ public sealed partial class LiveStreamCleanup(
         }
     }
 
+    /// <summary>A replay stays longer by what it has beyond the live window, so that its viewers can finish too.</summary>
     /// <returns><see langword="false"/> if no stream is due, or a backup is running.</returns>
     private async Task<bool> SweepNextAsync(CancellationToken ct)
     {
@@ -109,10 +73,11 @@ public sealed partial class LiveStreamCleanup(
             where s.state = 'closed' and (s.sweeps = 1 and s.swept_at < now() - $3
                 or s.sweeps = 0 and coalesce(st.ended_at, st.status_at) < now() - case
                         when v.state in ('READY', 'DELETED') or (v.id is null and s.recording_error is null) then $1 else $2 end
-                    and (v.state is distinct from 'READY' or v.updated_at < now() - $1))
+                    and (v.state is distinct from 'READY' or v.updated_at < now() - $1
+                        - make_interval(secs => greatest(0, s.media_milliseconds / 1000 - $4))))
             order by s.created_at limit 1 for update of s skip locked
             """,
-            [TimeSpan.FromSeconds(options.Value.KeepSeconds), _keepUnmade, _again],
+            [TimeSpan.FromSeconds(options.Value.KeepSeconds), _keepUnmade, _again, options.Value.DvrSeconds],
             ct
         );
         if (streamId is null || !await DeletionHold.AllowsAsync(transaction.Connection, ct))

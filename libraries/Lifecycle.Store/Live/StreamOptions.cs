@@ -34,12 +34,9 @@ public sealed class StreamOptions
     public int DvrSeconds { get; set; } = 300;
 
     /// <summary>
-    /// How many playlist windows are kept, including the current one. Some players still use an older playlist (RFC 8216, section 6.2.2).
+    /// How many playlist windows a replica keeps in memory. Some players still use an older playlist (RFC 8216, section 6.2.2).
     /// </summary>
     public const int KeptWindows = 2;
-
-    /// <summary>Media seconds of a broadcast that stay in the store: what players can request, plus a minute.</summary>
-    internal int KeptSeconds => (KeptWindows * DvrSeconds) + 60;
 
     /// <summary>
     /// Seconds for which a finished stream's live segments are kept once its recording is a READY video, so that players can finish.

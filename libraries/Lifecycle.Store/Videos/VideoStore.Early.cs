@@ -42,7 +42,7 @@ public sealed partial class VideoStore
             select from jobs j where j.video_id = v.id and j.kind = 'ingest' and {ObjectReferences.KeepsResultsSql} and {HasBegunSql}))
         """;
 
-    private const string IsSeekableSql = $"""
+    internal const string IsSeekableSql = $"""
         (v.state in ('UPLOADED', 'PROCESSING') and exists (
             select from jobs j join outlines o on o.job_id = j.id where j.video_id = v.id and {ObjectReferences.KeepsResultsSql}))
         """;

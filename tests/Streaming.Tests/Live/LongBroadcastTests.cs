@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Live;
 using Lifecycle.Store.Objects;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -9,25 +8,21 @@ using VideoPlatform.Data;
 
 namespace Streaming.Tests.Live;
 
-/// <summary>A long broadcast, written as fast as possible. Its storage does not grow, and viewers can seek in a sliding window.</summary>
+/// <summary>A long broadcast, written as fast as possible. Viewers can seek in a sliding window, and afterwards in all of it.</summary>
 public sealed class LongBroadcastTests(LiveStack stack) : IClassFixture<LiveStack>
 {
     private const int WindowSeconds = 10;
-
-    /// <summary>Twice the window plus a minute, in media seconds.</summary>
-    private const int KeptSeconds = 80;
 
     [Theory]
     [InlineData(10, Traits = ["Category", "Thorough"])]
     [InlineData(70, Traits = ["Category", "Long"])]
     [InlineData(12 * 60, Traits = ["Category", "Soak"])]
-    public async Task Rows_objects_and_playlists_stay_as_large_as_the_window(int minutes)
+    public async Task Playlists_stay_as_large_as_the_window_and_the_replay_has_the_whole_length(int minutes)
     {
         ObjectStore objects = stack.Store.Get<ObjectStore>();
         LiveStreamCleanup cleanup = new(
             stack.Store.Database,
             objects,
-            new LiveCatalogue(stack.Store.Database),
             Options.Create(new StreamOptions { DvrSeconds = WindowSeconds }),
             NullLogger<LiveStreamCleanup>.Instance
         );
@@ -65,21 +60,19 @@ public sealed class LongBroadcastTests(LiveStack stack) : IClassFixture<LiveStac
                 await stack.Replica.Client.GetByteArrayAsync(new Uri($"{broadcast.Path}/{wanted}", UriKind.Relative), Ct)
             );
 
-            // Players on an older playlist can still load earlier segments. Everything older is deleted, except the first set.
+            // Players on an older playlist can still load earlier segments.
             using var older = await stack.Replica.Client.GetAsync(
                 new Uri($"{broadcast.Path}/segment/v{broadcast.Generation}-240p-{sequence - 4:00000}.m4s", UriKind.Relative),
                 Ct
             );
             Assert.Equal(HttpStatusCode.OK, older.StatusCode);
-            Assert.InRange(
-                await stack.Store.ScalarAsync<long>("select count(*) from live_segments where stream_id = $1", broadcast.Id),
-                1,
-                KeptSeconds + 4
-            );
         }
 
         Assert.Equal(minutes / 4, checks);
-        Assert.InRange(await objects.ListAsync(ObjectKeys.Stream(broadcast.Id), Ct).CountAsync(Ct), 1, KeptSeconds + 4);
+        await broadcast.EndAsync();
+        Assert.Contains("manifest/replay-240p", await TextAsync(broadcast, "manifest"), StringComparison.Ordinal);
+        Assert.Equal(minutes * 30, (await TextAsync(broadcast, "manifest/replay-240p")).AsSpan().Count("#EXTINF"));
+        Assert.Equal(HttpStatusCode.OK, await stack.Replica.StatusAsync($"{broadcast.Path}/segment/v1-240p-00100.m4s"));
     }
 
     private Task<string> TextAsync(Broadcast broadcast, string name) =>

@@ -327,7 +327,6 @@ public sealed class SessionTests(Servers servers) : IAsyncLifetime
         LiveStreamCleanup cleanup = new(
             _store.Database,
             _store.Get<ObjectStore>(),
-            new LiveCatalogue(_store.Database),
             Options.Create(new StreamOptions { KeepSeconds = 0 }),
             NullLogger<LiveStreamCleanup>.Instance
         );
@@ -347,7 +346,6 @@ public sealed class SessionTests(Servers servers) : IAsyncLifetime
         LiveStreamCleanup cleanup = new(
             _store.Database,
             objects,
-            new LiveCatalogue(_store.Database),
             Options.Create(new StreamOptions { KeepSeconds = 0 }),
             NullLogger<LiveStreamCleanup>.Instance
         );
