@@ -85,6 +85,7 @@ public static class Problems
         "This way to sign in or to recover an account is not enabled."
     );
     public static readonly Problem TakenDown = new("taken-down", 403, "An admin has taken the video down. Only an admin can restore it.");
+    public static readonly Problem UnknownChannel = new("unknown-channel", 404, "There is no such channel.");
     public static readonly Problem UnknownStream = new("unknown-stream", 404, "There is no such stream.");
     public static readonly Problem UnknownReport = new("unknown-report", 404, "There is no such open report.");
     public static readonly Problem UnknownVideo = new("unknown-video", 404, "There is no such video.");

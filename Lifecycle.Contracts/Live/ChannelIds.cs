@@ -16,5 +16,9 @@ public static class ChannelIds
         && id.StartsWith(Prefix, StringComparison.Ordinal)
         && id[Prefix.Length..].All(char.IsAsciiHexDigitLower);
 
+    /// <returns>The address of a channel's poster, which changes with it, or <see langword="null"/> if it has none.</returns>
+    public static string? PosterPath(string id, DateTime? changedAt) =>
+        changedAt is { } at ? $"/api/v1/public/channels/{id}/poster?v={at.Ticks}" : null;
+
     public static bool IsChannelOrStream([NotNullWhen(true)] string? id) => IsValid(id) || StreamIds.IsValid(id);
 }

@@ -14,6 +14,8 @@ namespace Live.Api.Channels;
 /// <param name="Rehearsal">Whether only the owner sees pushes. A change ends the running broadcast.</param>
 /// <param name="PlaylistId">One of the owner's, to which recordings are added. Null removes it.</param>
 /// <param name="NextStartAt">The time that viewers are shown. Null removes it.</param>
+/// <param name="TimeZone">An IANA name such as Europe/Berlin. Titles then have the local date and time. Null removes it.</param>
+/// <param name="PrivateRecordings">Whether only the owner sees a recording, until its visibility is changed. By default false.</param>
 public sealed record ChannelRequest(
     [property: Length(1, ChannelFields.MaxTitle)] string? Title,
     string? Visibility,
@@ -23,7 +25,9 @@ public sealed record ChannelRequest(
     bool? Passthrough,
     bool? Rehearsal,
     Guid? PlaylistId,
-    string? NextStartAt
+    string? NextStartAt,
+    string? TimeZone,
+    bool? PrivateRecordings
 );
 
 /// <param name="PushUrl">With the key. Absent if the platform has no ingest.</param>
@@ -48,7 +52,10 @@ public sealed record ChannelBody(
     string EmbedUrl,
     string PlaybackUrl,
     string? Refusal,
-    StreamBody? Broadcast
+    StreamBody? Broadcast,
+    string? TimeZone,
+    bool PrivateRecordings,
+    string? PosterUrl
 );
 
 public sealed record ChannelsBody(IReadOnlyList<ChannelBody> Channels);
@@ -77,7 +84,10 @@ internal sealed class ChannelBodies(StreamKeys keys, StreamStore streams, Stream
             $"/embed/{id}",
             $"/stream/{id}/manifest",
             channel.Refusal,
-            (await BroadcastsAsync(id, null, 1, ct)).Streams is [var last] ? last : null
+            (await BroadcastsAsync(id, null, 1, ct)).Streams is [var last] ? last : null,
+            s.TimeZone,
+            s.PrivateRecordings,
+            ChannelIds.PosterPath(id, channel.PosterAt)
         );
     }
 

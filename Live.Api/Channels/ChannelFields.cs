@@ -31,6 +31,8 @@ internal static class ChannelFields
                 "rehearsal" => settings with { Rehearsal = field.Flag() },
                 "playlistId" => settings with { PlaylistId = field.Id() },
                 "nextStartAt" => settings with { NextStartAt = field.Time() },
+                "timeZone" => settings with { TimeZone = field.Text() },
+                "privateRecordings" => settings with { PrivateRecordings = field.Flag() },
                 _ => field.Refuse("is not expected.", settings),
             };
         }
@@ -57,6 +59,8 @@ internal static class ChannelFields
 
         public bool Flag() =>
             value.ValueKind is JsonValueKind.True or JsonValueKind.False ? value.GetBoolean() : Refuse("must be true or false.", false);
+
+        public string? Text() => value.ValueKind != JsonValueKind.Null && issues.ReadsText(value, name, MaxTitle, out var text) ? text : null;
 
         public Guid? Id() =>
             value.ValueKind == JsonValueKind.Null ? null

@@ -15,7 +15,7 @@ internal static class ChannelRoutes
 
     private const string Example = """
         {"id":"ch_5d207a8fa1c46e9b","title":"Sunday match","visibility":"public","latency":"normal","reconnectSeconds":600,"slots":1,
-         "passthrough":true,"rehearsal":false,"createdAt":"2026-11-21T17:50:00+00:00",
+         "passthrough":true,"rehearsal":false,"privateRecordings":false,"createdAt":"2026-11-21T17:50:00+00:00",
          "pushUrl":"rtmp://127.0.0.1:1935/live/ch_5d207a8fa1c46e9b?key=KEY","pageUrl":"/live/ch_5d207a8fa1c46e9b",
          "embedUrl":"/embed/ch_5d207a8fa1c46e9b","playbackUrl":"/stream/ch_5d207a8fa1c46e9b/manifest"}
         """;
@@ -142,9 +142,13 @@ internal static class ChannelRoutes
     {
         var (body, unreadable) = await JsonBody.ReadAsync(http, ct);
         ValidationIssues issues = new();
-        if (
-            unreadable is null
-            && ChannelFields.Apply(body, current, issues).PlaylistId is { } playlist
+        var changed = unreadable is null ? ChannelFields.Apply(body, current, issues) : current;
+        if (changed.TimeZone is { } zone && zone != current.TimeZone && !await store.KnowsTimeZoneAsync(zone, ct))
+        {
+            issues.Add("timeZone must be a name such as Europe/Berlin or America/Chicago, or null.");
+        }
+
+        if (changed.PlaylistId is { } playlist
             && playlist != current.PlaylistId
             && !await store.OwnsPlaylistAsync(ownerId, playlist, ct)
         )

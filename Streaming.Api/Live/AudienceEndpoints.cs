@@ -10,7 +10,8 @@ namespace Streaming.Api.Live;
 /// <param name="StartTime">A stream's, or the announced time of a channel's next broadcast.</param>
 /// <param name="StreamId">For a channel: its running broadcast, or else its last one.</param>
 /// <param name="Manifest">What to play, with the request's token or entitlement. Absent if there is nothing.</param>
-public sealed record LiveStatusBody(string Title, string State, DateTime? StartTime, int Viewers, string? StreamId, string? Manifest);
+/// <param name="Poster">A channel's, with the request's token. Absent if it has none.</param>
+public sealed record LiveStatusBody(string Title, string State, DateTime? StartTime, int Viewers, string? StreamId, string? Manifest, string? Poster);
 
 /// <summary>Serves the state of streams and channels, and a channel's permanent manifest address.</summary>
 internal sealed class AudienceEndpoints(
@@ -75,15 +76,16 @@ internal sealed class AudienceEndpoints(
         _uncached.WriteTo(context.Response.Headers);
         var (channel, stream) = await ReadAsync(context.RouteValue("id")).WaitAsync(context.RequestAborted);
         var query = stream is null ? null : await QueryAsync(context, stream.Resource);
-        if ((channel is null ? query : await QueryAsync(context, channel.Resource)) is null)
+        if ((channel is null ? query : await QueryAsync(context, channel.Resource)) is not { } own)
         {
             await Problems.UnknownVideo.ToResult().ExecuteAsync(context);
             return null;
         }
 
+        var poster = ChannelIds.PosterPath(context.RouteValue("id"), channel?.PosterAt) is { } path ? path + own.Replace('?', '&') : null;
         if (stream is null || query is null)
         {
-            return new(channel!.Title, channel.NextStartAt is null ? "offline" : "scheduled", channel.NextStartAt, 0, null, null);
+            return new(channel!.Title, channel.NextStartAt is null ? "offline" : "scheduled", channel.NextStartAt, 0, null, null, poster);
         }
 
         // A channel's announced time is over once a broadcast has begun near it.
@@ -97,7 +99,7 @@ internal sealed class AudienceEndpoints(
             { PrefersRecording: true } => $"/stream/{stream.VideoId}/manifest?seekable=1{query.Replace('?', '&')}",
             _ => stream.IsPlayable ? $"/stream/{stream.Id}/manifest{query}" : null,
         };
-        return new(channel?.Title ?? stream.Title, stream.State, start, stream.Viewers, stream.Id, manifest);
+        return new(channel?.Title ?? stream.Title, stream.State, start, stream.Viewers, stream.Id, manifest, poster);
     }
 
     /// <returns>The credential for addresses, or <see langword="null"/> if the request lacks it.</returns>

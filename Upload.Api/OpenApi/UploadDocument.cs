@@ -18,6 +18,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ["invitationId"] = ("The invitation's id.", Problems.UnknownInvitation),
         ["userId"] = ("The account's id.", Problems.UnknownUser),
         ["videoId"] = ("The video's id.", Problems.UnknownVideo),
+        ["channelId"] = ("The channel's id.", Problems.UnknownChannel),
         ["streamId"] = ("The live stream's id.", Problems.UnknownStream),
         ["reportId"] = ("The report's id.", Problems.UnknownReport),
         ["playlistId"] = ("The playlist's id.", Problems.UnknownPlaylist),
@@ -57,7 +58,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
             name switch
             {
                 "partNumber" or "version" => typeof(int),
-                "name" or "language" or "streamId" => typeof(string),
+                "name" or "language" or "streamId" or "channelId" => typeof(string),
                 _ => typeof(Guid),
             }
         );

@@ -23,6 +23,7 @@ internal static class ChannelActions
             return context.Done("Created.", $"/channels/{channel.Id}");
         });
         own.MapPost("/channels/{id}", SaveAsync);
+        own.MapGroup("/channels/{id}").MapPoster(PathOf, id => $"/api/v1/public/channels/{Uri.EscapeDataString(id)}");
         own.MapPost("/channels/{id}/rehearsal", async (HttpContext context, PlatformApi api, string id, [FromForm] bool rehearsal) =>
         {
             using var changed = await api.SendAsync(HttpMethod.Patch, PathOf(id), new { rehearsal });
@@ -65,6 +66,8 @@ internal static class ChannelActions
             passthrough = form.ContainsKey("passthrough"),
             reconnectSeconds = reconnect,
             slots,
+            timeZone = $"{form["zone"]}".Trim() is { Length: > 0 } zone ? zone : null,
+            privateRecordings = form.ContainsKey("private"),
             playlistId = form["playlist"] is [{ Length: > 0 } playlist] ? playlist : null,
             nextStartAt = form["next"] is [{ Length: > 0 } next] ? $"{next}Z" : null, // the page's script sends UTC too
         };

@@ -80,7 +80,7 @@ internal static class CourseActions
 
     private static async Task<IResult> ShareAsync(HttpContext context, PlatformApi api, IFormCollection form)
     {
-        var body = ((string[])["playlist_id", "video_id", "name", "password", "expires_in"])
+        var body = ((string[])["playlist_id", "video_id", "channel_id", "name", "password", "expires_in"])
             .Where(name => !string.IsNullOrEmpty(form[name]))
             .ToDictionary(name => name, name => $"{form[name]}");
         using var created = await api.SendAsync(HttpMethod.Post, "/api/v1/share-links", body);

@@ -9,9 +9,6 @@ namespace VideoPlatform.Web.Actions;
 /// <summary>What a video's Edit tab does.</summary>
 internal static class EditActions
 {
-    /// <summary>The API's limit, which the tab's script checks first.</summary>
-    private const long MaxImageBytes = 10 << 20;
-
     public static void MapEditActions(this RouteGroupBuilder own)
     {
         var video = own.MapGroup("/videos/{id:guid}");
@@ -45,20 +42,7 @@ internal static class EditActions
 
     private static void MapPoster(RouteGroupBuilder video)
     {
-        // The last segment only makes the browser load a changed poster.
-        video.MapGet("/poster/{changed:long}", async (HttpContext context, PlatformApi api, Guid id) =>
-        {
-            using var poster = await api.SendAsync(HttpMethod.Get, $"/api/v1/videos/{id}/poster", null);
-            return Results.Bytes(await poster.Content.ReadAsByteArrayAsync(context.RequestAborted), "image/jpeg");
-        });
-        video
-            .MapPost("/poster", async (HttpContext context, PlatformApi api, Guid id) =>
-            {
-                using StreamContent image = new(context.Request.Body) { Headers = { ContentLength = context.Request.ContentLength } };
-                using var stored = await api.SendAsync(HttpMethod.Put, $"/api/v1/videos/{id}/poster", image);
-                return context.Done("The poster was changed.");
-            })
-            .WithMetadata(new RequestSizeLimitAttribute(MaxImageBytes));
+        video.MapPoster(id => $"/api/v1/videos/{Guid.Parse(id)}");
         video.MapPost("/poster/frame", async (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
         {
             using var chosen = await api.SendAsync(
@@ -68,11 +52,7 @@ internal static class EditActions
             );
             return context.Done("The poster was changed.");
         });
-        video.MapPost("/poster/delete", async (HttpContext context, PlatformApi api, Guid id) =>
-        {
-            using var removed = await api.SendAsync(HttpMethod.Delete, $"/api/v1/videos/{id}/poster", null);
-            return context.Done("The poster was changed.");
-        });
+
     }
 
     private static async Task<IResult> StartAsync(HttpContext context, PlatformApi api, HttpMethod method, string path, object body)

@@ -32,7 +32,7 @@ internal static class OEmbed
 
         var embedded = kind == "live/" ? id : $"{Guid.Parse(id)}";
         var (width, height) = EmbedCodes.SizeOf(video, maxwidth ?? DefaultWidth, maxheight ?? int.MaxValue);
-        var thumbnail = video.Poster is null ? null : await PosterSize.FindAsync(api, video.Id);
+        var thumbnail = video.Poster is null ? null : await PosterSize.FindAsync(api, kind == "live/" ? video.Poster : $"/stream/{video.Id}/poster");
         Dictionary<string, object> answer = new()
         {
             ["version"] = "1.0",
@@ -46,7 +46,8 @@ internal static class OEmbed
         };
         if (thumbnail is { } size) // oEmbed allows the address only with the size
         {
-            (answer["thumbnail_url"], answer["thumbnail_width"], answer["thumbnail_height"]) = (video.Poster!, size.Width, size.Height);
+            answer["thumbnail_url"] = kind == "live/" ? $"{context.Request.Scheme}://{context.Request.Host}{video.Poster}" : video.Poster!;
+            (answer["thumbnail_width"], answer["thumbnail_height"]) = (size.Width, size.Height);
         }
 
         context.Response.Headers.AccessControlAllowOrigin = "*";
@@ -72,7 +73,7 @@ internal static class OEmbed
                 ? video
                 : null, // not a member's view
             "live/" when ChannelIds.IsChannelOrStream(id) => await api.FindAsync<LiveStatus>($"/stream/{id}/status") is { } live
-                ? new() { Title = live.Title }
+                ? new() { Title = live.Title, Poster = live.Poster }
                 : null,
             _ => null,
         };

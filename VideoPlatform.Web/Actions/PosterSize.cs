@@ -9,11 +9,11 @@ internal static class PosterSize
     private const byte BaselineFrame = 0xC0;
 
     /// <returns><see langword="null"/> if the poster is unavailable.</returns>
-    public static async Task<(int Width, int Height)?> FindAsync(PlatformApi api, Guid videoId)
+    public static async Task<(int Width, int Height)?> FindAsync(PlatformApi api, string path)
     {
         try
         {
-            using var poster = await api.SendAsync(HttpMethod.Get, $"/stream/{videoId}/poster", null);
+            using var poster = await api.SendAsync(HttpMethod.Get, path, null);
             return Of(await poster.Content.ReadAsByteArrayAsync());
         }
         catch (Exception exception) when (exception is VideoPlatformException or HttpRequestException)

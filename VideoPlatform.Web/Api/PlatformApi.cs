@@ -161,6 +161,7 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
     private static string ServiceOf(string path) =>
         path.Split('/') switch
         {
+            ["", "api", "v1", "channels", _, "poster"] => "upload-api",
             ["", "streams", ..] or ["", "api", "v1", "channels", ..] => "live-api",
             ["", "stream", ..] => "streaming-api",
             _ => path is NodesPath or StoredPath ? "storage-metadata" : "upload-api",

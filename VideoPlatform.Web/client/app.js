@@ -165,7 +165,7 @@ addEventListener('refreshed', () => {
   countChosen();
 });
 if (document.querySelector('[data-chart]')) import('./chart.js');
-if (document.querySelector('a[href$="?tab=edit"]')) import('./editing.ts');
+if (document.querySelector('a[href$="?tab=edit"], [data-editing]')) import('./editing.ts');
 if (document.querySelector('[data-whip]')) import('./studio/panel.ts');
 if (document.querySelector('[data-zone]')) import('./studio/zone.ts');
 if (document.querySelector('[data-live-status]')) import('./audience.ts');

@@ -17,14 +17,16 @@ const pollEvery = 3000;
 const viewer = `${Math.floor(Math.random() * Number.MAX_SAFE_INTEGER)}`;
 const screen = document.querySelector('[data-live-status]') as HTMLElement;
 let announced: string | undefined;
+let wantsSound = false;
 
 async function poll(): Promise<void> {
   const video = screen.querySelector<HTMLVideoElement & { api?: Hls }>('hls-video');
   const isPlaying = video?.paused === false && !video.ended;
+  if (video?.played?.length) wantsSound = !video.muted;
   const address = new URL(screen.dataset.liveStatus ?? '', location.href);
   if (isPlaying) address.searchParams.set('viewer', viewer);
   const response = await fetch(address, { signal: AbortSignal.timeout(10_000) });
-  if (response.status === 404) showUnavailable(video);
+  if (response.status === 404 && !(await renewToken())) showUnavailable(video);
   if (!response.ok) return;
 
   const status: Status = await response.json();
@@ -33,13 +35,25 @@ async function poll(): Promise<void> {
   const announcement = `${status.title} ${status.startTime}`;
   announced ??= announcement;
   const isSameStream = status.streamId === screen.dataset.stream;
-  if (isSameStream && status.state === screen.dataset.state && announced === announcement && !status.manifest === !video) return;
-  if (isSameStream && status.state === 'recorded' && isPlaying && video.readyState > 2) return; // a viewer who is behind sees the end
+  const isSameSource = status.manifest?.split('?')[0] === video?.closest<HTMLElement>('.screen')?.dataset.key;
+  if (isSameStream && status.state === screen.dataset.state && announced === announcement && isSameSource) return;
+  // A viewer who is behind sees the end.
+  if (isSameStream && (status.state === 'recorded' || !isSameSource) && isPlaying && video.readyState > 2) return;
   if (isSameStream && video?.currentTime && !video.closest('[data-live]')) {
     keep(`watch:${status.manifest?.split('/')[2]}`, { at: video.currentTime, on: Date.now() }); // the recording continues the replay
   }
   if (await refresh()) announced = announcement;
-  if (!video?.isConnected) video?.api?.destroy();
+  if (video?.isConnected) return;
+  video?.api?.destroy();
+  const next = screen.querySelector<HTMLVideoElement>('hls-video');
+  if (next && wantsSound) Object.assign(next, { defaultMuted: false, muted: false });
+}
+
+/** A share link's token lasts four hours. Fetching the page again gives a new one, unless the link was revoked. */
+async function renewToken(): Promise<boolean> {
+  const { liveStatus, state } = screen.dataset;
+  if (!screen.closest('[data-shared]') || state === 'unavailable') return false;
+  return !(await refresh()) || screen.dataset.liveStatus !== liveStatus;
 }
 
 /** It was deleted, taken down or made private. Polling continues, because a channel can become public again. */

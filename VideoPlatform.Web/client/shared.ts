@@ -32,6 +32,7 @@ async function open(retryMilliseconds = 1000): Promise<void> {
   if (self === top) root.querySelector<HTMLElement>('[data-unlock] input')?.focus();
   const player = root.querySelector<HTMLScriptElement>('script[src]');
   if (player) await import(player.src);
+  if (root.querySelector('[data-live-status]')) await import('./audience.ts');
 }
 
 const ownLinks = () =>

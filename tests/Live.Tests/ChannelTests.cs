@@ -100,6 +100,16 @@ public sealed class ChannelTests(LiveFixture live) : IClassFixture<LiveFixture>
     }
 
     [Fact]
+    public async Task Titles_have_the_date_and_time_of_the_channel_s_zone()
+    {
+        var owner = await TargetOwner.OfChannelAsync(live.Host, """{"title":"Sunday","timeZone":"Pacific/Honolulu"}""");
+        Assert.StartsWith("timeZone must", Assert.Single((await owner.CallAsync("PATCH", "", """{"timeZone":"UTC+2"}""")).Issues));
+        var stream = (await live.Host.Get<StreamStore>().FindAsync((await BeginAsync(owner))!, Ct))!;
+        Assert.Equal($"Sunday, {stream.AcceptedAt.AddHours(-10):yyyy-MM-dd HH:mm}", stream.Title);
+        Assert.False((await owner.CallAsync("PATCH", "", """{"timeZone":null}""")).Json.TryGetProperty("timeZone", out _));
+    }
+
+    [Fact]
     public async Task An_abandoned_broadcast_frees_its_slot_and_a_takedown_ends_the_key()
     {
         var owner = await TargetOwner.OfChannelAsync(live.Host);

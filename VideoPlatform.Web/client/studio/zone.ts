@@ -11,3 +11,5 @@ if (input.defaultValue) {
 input.form?.addEventListener('formdata', ({ formData }) => input.value && formData.set(input.name, minutes(input.value)));
 
 export {};
+
+document.getElementById('zones')?.append(...Intl.supportedValuesOf('timeZone').map(name => new Option(name)));

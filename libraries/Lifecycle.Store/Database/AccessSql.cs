@@ -9,14 +9,20 @@ internal static class AccessSql
     /// <summary>Three columns for video <c>v</c>.</summary>
     public const string Video = $"v.privacy, v.owner_id, (select array[s.id, {Channel}] from streams s where s.video_id = v.id)";
 
-    /// <summary>The same for stream <c>s</c>. It needs a token if its recording <c>v</c> does.</summary>
-    public const string Stream = $"""
-        case when not {IsOpen} then 'private' when s.metadata ->> 'visibility' in ('public', 'private') then s.metadata ->> 'visibility'
-            else 'unlisted' end, s.owner_id, array[null, {Channel}]
+    /// <summary>The same for stream <c>s</c>.</summary>
+    public const string Stream = $"{StreamVisibility}, s.owner_id, array[null, {Channel}]";
+
+    /// <summary>Stream <c>s</c> needs a token if its recording <c>v</c> does, or will.</summary>
+    public const string StreamVisibility = $"""
+        case when not {IsOpen} or {IsUnpublished} then 'private'
+            when s.metadata ->> 'visibility' in ('public', 'private') then s.metadata ->> 'visibility' else 'unlisted' end
         """;
 
-    /// <summary>A channel's tokens open no rehearsal.</summary>
-    private const string Channel = "case when not s.is_rehearsal then s.channel_id end";
+    /// <summary>The channel whose tokens open stream <c>s</c> and its recording <c>v</c>.</summary>
+    public const string Channel = $"case when not s.is_rehearsal and not {IsUnpublished} then s.channel_id end";
+
+    /// <summary>Whether the channel keeps that recording private, and its owner has not changed that.</summary>
+    public const string IsUnpublished = "(s.has_private_recording and s.status in ('COMPLETE', 'FAILED') and coalesce(v.privacy = 'private', true))";
 
     public static AccessResource Read(string id, NpgsqlDataReader row, int first)
     {

@@ -27,7 +27,12 @@ public sealed class ChannelBroadcasts(
                 return running;
             }
 
-            var request = RequestOf(channel, await transaction.NowAsync(ct));
+            var when = await transaction.Connection.ScalarAsync<string>(
+                "select coalesce(to_char(now() at time zone $1::text, 'YYYY-MM-DD HH24:MI'), (now() at time zone 'UTC')::date::text)",
+                [channel.Settings.TimeZone],
+                ct
+            );
+            var request = RequestOf(channel, await transaction.NowAsync(ct), when!);
             refusal = await BeginAsync(transaction, request, channel.OwnerId, mayWait, ct);
             if (refusal is null)
             {
@@ -76,7 +81,7 @@ public sealed class ChannelBroadcasts(
         };
     }
 
-    private StreamRequest RequestOf(LiveChannel channel, DateTime now)
+    private StreamRequest RequestOf(LiveChannel channel, DateTime now, string when)
     {
         var (id, settings) = ($"live-{RandomNumberGenerator.GetHexString(16, lowercase: true)}", channel.Settings);
         var url = $"{options.Value.IngestUrl.TrimEnd('/')}/{id}";
@@ -88,7 +93,7 @@ public sealed class ChannelBroadcasts(
             ["slots"] = $"{settings.Slots}",
             ["passthrough"] = settings.Passthrough ? "true" : "false",
         };
-        var title = $"{settings.Title}, {now:yyyy-MM-dd}{(settings.Rehearsal ? " (rehearsal)" : "")}";
+        var title = $"{settings.Title}, {when}{(settings.Rehearsal ? " (rehearsal)" : "")}";
         return new(id, title, new(now), [new(url.Split(':')[0], url, null)], metadata, []) { Channel = channel };
     }
 }

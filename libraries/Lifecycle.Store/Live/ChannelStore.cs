@@ -1,3 +1,5 @@
+using Lifecycle.Store.Videos;
+
 namespace Lifecycle.Store.Live;
 
 public sealed record ChannelSettings(
@@ -9,21 +11,28 @@ public sealed record ChannelSettings(
     bool Passthrough = true,
     bool Rehearsal = false,
     Guid? PlaylistId = null,
-    DateTime? NextStartAt = null
+    DateTime? NextStartAt = null,
+    string? TimeZone = null,
+    bool PrivateRecordings = false
 );
 
 /// <param name="Refusal">Why the last push with the right key started no broadcast.</param>
-public sealed record LiveChannel(string Id, Guid OwnerId, Guid KeySalt, string? Refusal, DateTime CreatedAt, ChannelSettings Settings);
+public sealed record LiveChannel(string Id, Guid OwnerId, Guid KeySalt, string? Refusal, DateTime CreatedAt, ChannelSettings Settings, DateTime? PosterAt)
+{
+    public AccessResource Resource => new(OwnerId, Settings.Visibility, Id);
+}
 
 /// <summary>Keeps channels. A channel is locked before its broadcast, so a change and a push never overlap.</summary>
 public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates streams)
 {
     public const int MaxPerOwner = 20;
 
-    private const string Settings =
-        "title, visibility, latency, reconnect_seconds, slots, passthrough, is_rehearsal, playlist_id, next_start_at";
-    private const string Values = "$3, $4, $5, $6, $7, $8, $9, (select id from playlists where id = $10 and owner_id = $2), $11";
-    private const string Columns = $"id, owner_id, key_salt, refusal, created_at, {Settings}";
+    private const string Settings = """
+        title, visibility, latency, reconnect_seconds, slots, passthrough, is_rehearsal, playlist_id, next_start_at, time_zone,
+        has_private_recordings
+        """;
+    private const string Values = "$3, $4, $5, $6, $7, $8, $9, (select id from playlists where id = $10 and owner_id = $2), $11, $12, $13";
+    private const string Columns = $"id, owner_id, key_salt, refusal, created_at, {Settings}, poster_at";
 
     /// <returns><see langword="null"/> if the owner has <see cref="MaxPerOwner"/>.</returns>
     public async Task<LiveChannel?> CreateAsync(Guid ownerId, ChannelSettings settings, CancellationToken ct)
@@ -40,14 +49,60 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
     public Task<LiveChannel?> FindAsync(string id, CancellationToken ct) =>
         database.Source.FirstAsync($"select {Columns} from channels where id = $1", [id], Map, ct);
 
+    /// <returns><see langword="null"/> if there is none, or the caller may not manage it.</returns>
+    public async Task<LiveChannel?> FindManagedAsync(string? id, Principal caller, CancellationToken ct) =>
+        ChannelIds.IsValid(id) && await FindAsync(id, ct) is { } channel && caller.May(AccessAction.Manage, channel.Resource) ? channel : null;
+
     public Task<List<LiveChannel>> ListAsync(Guid ownerId, CancellationToken ct) =>
         database.Source.ListAsync($"select {Columns} from channels where owner_id = $1 order by created_at desc", [ownerId], Map, ct);
 
     public Task<bool> OwnsPlaylistAsync(Guid ownerId, Guid playlistId, CancellationToken ct) =>
         database.Source.ScalarAsync<bool>("select true from playlists where id = $1 and owner_id = $2", [playlistId, ownerId], ct);
 
+    /// <summary>The database converts the times, so its list counts.</summary>
+    public Task<bool> KnowsTimeZoneAsync(string name, CancellationToken ct) =>
+        database.Source.ScalarAsync<bool>("select true from pg_timezone_names where name = $1", [name], ct);
+
+    public Task<byte[]?> PosterAsync(string id, CancellationToken ct) =>
+        database.Source.ScalarAsync<byte[]>("select poster from channels where id = $1", [id], ct);
+
+    /// <param name="jpeg"><see langword="null"/> removes the poster.</param>
+    public async Task<LiveChannel?> SetPosterAsync(string id, byte[]? jpeg, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        const string Update = "update channels set poster = $2::bytea, poster_at = case when $2 is not null then now() end where id = $1";
+        return await CommitAsync(transaction, "channel.update", Update, [id, jpeg], ct);
+    }
+
+    /// <summary>Leaves out unpublished recordings, which a channel adds to its playlist like any other.</summary>
+    public async Task<List<VideoDetails>> PublishedAsync(List<VideoDetails> videos, CancellationToken ct)
+    {
+        var unpublished = await database.Source.ListAsync(
+            $"select v.id from streams s join videos v on v.id = s.video_id where s.video_id = any($1) and {AccessSql.IsUnpublished}",
+            [videos.Select(video => video.Id).ToArray()],
+            row => row.GetGuid(0),
+            ct
+        );
+        return videos.FindAll(video => !unpublished.Contains(video.Id));
+    }
+
+    /// <summary>Lists the newest recordings that the channel's tokens open.</summary>
+    public Task<List<VideoDetails>> RecordingsAsync(LiveChannel channel, CancellationToken ct) =>
+        database.Source.ListAsync(
+            $"""
+            select {VideoStore.Columns} {VideoStore.Tables} where v.id = any(array(
+                select v.id from streams s join videos v on v.id = s.video_id
+                where s.channel_id = $1 and {AccessSql.Channel} is not null and v.owner_id = $2 and v.state = any($3)
+                order by s.accepted_at desc limit $4))
+            order by v.created_at desc
+            """,
+            [channel.Id, channel.OwnerId, VideoLifecycle.VisibleNames, Playlists.VideoPlaylist.MaxVideos],
+            VideoStore.Map,
+            ct
+        );
+
     /// <summary>
-    /// A new visibility also applies to broadcasts that are no video yet. A rehearsal and a real broadcast never share a recording, so a
+    /// A new audience also applies to broadcasts that are no video yet. A rehearsal and a real broadcast never share a recording, so a
     /// change between them ends the running one.
     /// </summary>
     public async Task<LiveChannel?> UpdateAsync(string id, Func<ChannelSettings, ChannelSettings> change, CancellationToken ct)
@@ -66,11 +121,12 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
 
         await transaction.Connection.ExecuteAsync(
             """
-            update streams s set metadata = metadata || jsonb_build_object('visibility', $2)
-            where channel_id = $1 and not is_rehearsal and metadata ->> 'visibility' <> $2
+            update streams s set metadata = metadata || jsonb_build_object('visibility', $2),
+                has_private_recording = $3 or has_private_recording and ended_at is not null
+            where channel_id = $1 and not is_rehearsal and (metadata ->> 'visibility', has_private_recording) <> ($2, $3)
                 and not exists (select from videos where id = s.video_id)
             """,
-            [id, settings.Visibility.Name()],
+            [id, settings.Visibility.Name(), settings.PrivateRecordings],
             ct
         );
         const string Update = $"update channels set ({Settings}) = ({Values}) where id = $1";
@@ -132,6 +188,8 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
             s.Rehearsal,
             s.PlaylistId,
             s.NextStartAt,
+            s.TimeZone,
+            s.PrivateRecordings,
         ];
 
     private static LiveChannel Map(NpgsqlDataReader row) =>
@@ -150,8 +208,11 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
                 row.GetBoolean(10),
                 row.GetBoolean(11),
                 row.GetNullable<Guid?>(12),
-                row.GetNullable<DateTime?>(13)
-            )
+                row.GetNullable<DateTime?>(13),
+                row.GetNullable<string>(14),
+                row.GetBoolean(15)
+            ),
+            row.GetNullable<DateTime?>(16)
         );
 
     private async Task<LiveChannel?> EndAndCommitAsync(string id, string action, string sql, CancellationToken ct)

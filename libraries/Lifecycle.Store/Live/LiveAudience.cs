@@ -18,7 +18,7 @@ public sealed record ShownStream(
     bool PrefersRecording
 );
 
-public sealed record ShownChannel(string Title, DateTime? NextStartAt, AccessResource Resource);
+public sealed record ShownChannel(string Title, DateTime? NextStartAt, AccessResource Resource, DateTime? PosterAt);
 
 /// <summary>A public broadcast that is live.</summary>
 /// <param name="Id">Its channel's, or else its stream's: the page is <c>/live/ID</c>.</param>
@@ -47,10 +47,12 @@ public sealed class LiveAudience(LifecycleDatabase database)
         where s.taken_down_at is null and coalesce(s.persisted_at, s.playback_at) is not null and v.state is distinct from 'DELETED'
         """;
 
-    /// <summary>Anyone can find a public channel, so it does not lead to an unlisted recording.</summary>
+    /// <summary>Skips what the channel's viewers cannot see. Anyone can find a public channel, so it skips unlisted recordings too.</summary>
     private const string LatestOfChannelSql = $"""
         {StreamSql} and s.channel_id = $1 and not s.is_rehearsal and (l.generation > 0 or v.id is not null)
-            and (v.privacy = 'unlisted' and (select visibility from channels where id = $1) = 'public') is not true
+            and case (select visibility from channels where id = $1) when 'private' then {AccessSql.Channel} is not null
+                when 'public' then {AccessSql.StreamVisibility} <> 'private' and v.privacy is distinct from 'unlisted'
+                else {AccessSql.StreamVisibility} <> 'private' end
         order by s.accepted_at desc limit 1
         """;
 
@@ -80,14 +82,15 @@ public sealed class LiveAudience(LifecycleDatabase database)
     public Task<ShownChannel?> FindChannelAsync(string id, CancellationToken ct) =>
         database.Source.FirstAsync(
             """
-            select title, case when next_start_at > now() - interval '1 hour' then next_start_at end, visibility, owner_id
+            select title, case when next_start_at > now() - interval '1 hour' then next_start_at end, visibility, owner_id, poster_at
             from channels where id = $1
             """,
             [id],
             row => new ShownChannel(
                 row.GetString(0),
                 row.GetNullable<DateTime?>(1),
-                new(row.GetGuid(3), VisibilityNames.Of(row.GetString(2)), id)
+                new(row.GetGuid(3), VisibilityNames.Of(row.GetString(2)), id),
+                row.GetNullable<DateTime?>(4)
             ),
             ct
         );

@@ -75,7 +75,8 @@ public sealed class LiveRecordings(LifecycleDatabase database, StreamTransitions
             with begun as (
                 insert into videos (id, state, file_name, title, source_bytes, trace_parent, owner_id, client, privacy, recording_losses)
                 select video_id, $2, left(title, $3), title, $4, trace_parent, owner_id, client,
-                    case when metadata ->> 'visibility' in ('private', 'unlisted', 'public') then metadata ->> 'visibility'
+                    case when has_private_recording then 'private'
+                        when metadata ->> 'visibility' in ('private', 'unlisted', 'public') then metadata ->> 'visibility'
                         when owner_id is null then $7 else $6 end, nullif($8::text[], '{}')
                 from streams where id = $1 returning id, sequence)
             insert into video_history (video_id, sequence, trigger, state) select id, sequence, $5, $2 from begun

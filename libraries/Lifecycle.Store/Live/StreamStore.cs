@@ -127,8 +127,8 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
         var accepted = await connection.ScalarAsync<DateTime?>(
             """
             insert into streams (id, owner_id, title, start_time, ingest_endpoints, metadata, request_sha256, status, workflow_state,
-                workflow_due, video_id, trace_parent, client, key_salt, channel_id, is_rehearsal, reconnect_seconds)
-            values ($1, $2, $3, $4, $5::jsonb, $6::jsonb, $7, $8, $9, now(), $10, $11, $12, gen_random_uuid(), $13, $14, $15)
+                workflow_due, video_id, trace_parent, client, key_salt, channel_id, is_rehearsal, reconnect_seconds, has_private_recording)
+            values ($1, $2, $3, $4, $5::jsonb, $6::jsonb, $7, $8, $9, now(), $10, $11, $12, gen_random_uuid(), $13, $14, $15, $16)
             on conflict (id) do nothing returning accepted_at
             """,
             [
@@ -147,6 +147,7 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
                 request.Channel?.Id,
                 request.Channel?.Settings.Rehearsal ?? false,
                 request.Channel?.Settings.ReconnectSeconds,
+                request.Channel?.Settings.PrivateRecordings ?? false,
             ],
             ct
         );

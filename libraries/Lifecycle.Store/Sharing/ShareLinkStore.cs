@@ -1,6 +1,6 @@
 namespace Lifecycle.Store.Sharing;
 
-/// <summary>Opens one playlist or one video without an account.</summary>
+/// <summary>Opens one playlist, video or channel without an account.</summary>
 /// <param name="Id">Also the id of its signing key.</param>
 public sealed record ShareLink(
     Guid Id,
@@ -12,7 +12,8 @@ public sealed record ShareLink(
     byte[] SecretHash,
     string? PasswordHash,
     DateTimeOffset CreatedAt,
-    DateTimeOffset ExpiresAt
+    DateTimeOffset ExpiresAt,
+    string? ChannelId = null
 );
 
 public enum ShareLinkOutcome
@@ -20,7 +21,7 @@ public enum ShareLinkOutcome
     Created,
     TooMany,
 
-    /// <summary>The owner is suspended, or no longer has the playlist or video.</summary>
+    /// <summary>The owner is suspended, or no longer has the playlist, video or channel.</summary>
     NotAllowed,
 }
 
@@ -31,17 +32,21 @@ public sealed class ShareLinkStore(LifecycleDatabase database)
     public const int MaxPerOwner = 200;
 
     private const string Select = """
-        select s.id, k.owner_id, k.name, k.public_key, s.playlist_id, s.video_id, s.secret_hash, s.password_hash, k.created_at, s.expires_at
+        select s.id, k.owner_id, k.name, k.public_key, s.playlist_id, s.video_id, s.secret_hash, s.password_hash, k.created_at,
+            s.expires_at, s.channel_id
         from share_links s join signing_keys k on k.id = s.id and s.expires_at > now()
         """;
 
     public Task<ShareLink?> FindAsync(byte[] secretHash, CancellationToken ct) =>
         database.Source.FirstAsync($"{Select} where s.secret_hash = $1", [secretHash], Map, ct);
 
-    /// <param name="target">A playlist or video, or null for all of the account's links.</param>
-    public Task<List<ShareLink>> ListAsync(Guid ownerId, Guid? target, CancellationToken ct) =>
+    /// <param name="target">The id of a playlist, video or channel, or null for all of the account's links.</param>
+    public Task<List<ShareLink>> ListAsync(Guid ownerId, string? target, CancellationToken ct) =>
         database.Source.ListAsync(
-            $"{Select} where k.owner_id = $1 and ($2::uuid is null or $2 in (s.playlist_id, s.video_id)) order by s.id desc",
+            $"""
+            {Select} where k.owner_id = $1 and ($2::text is null or $2 in (s.playlist_id::text, s.video_id::text, s.channel_id))
+            order by s.id desc
+            """,
             [ownerId, target],
             Map,
             ct
@@ -55,10 +60,11 @@ public sealed class ShareLinkStore(LifecycleDatabase database)
         var isAllowed = await connection.ScalarAsync<bool>(
             """
             select disabled_at is null
-                and id in (select owner_id from playlists where id = $2::uuid union all select owner_id from videos where id = $3::uuid)
+                and id in (select owner_id from playlists where id = $2::uuid union all select owner_id from videos where id = $3::uuid
+                    union all select owner_id from channels where id = $4::text)
             from users where id = $1
             """,
-            [link.OwnerId, link.PlaylistId, link.VideoId],
+            [link.OwnerId, link.PlaylistId, link.VideoId, link.ChannelId],
             ct
         );
         if (!isAllowed)
@@ -82,8 +88,8 @@ public sealed class ShareLinkStore(LifecycleDatabase database)
             with added as (
                 insert into signing_keys (id, owner_id, name, public_key, created_at) select $1, $2, $3, $4, $9
                 where (select count(*) from signing_keys join share_links using (id) where owner_id = $2) < $11 returning id)
-            insert into share_links (id, playlist_id, video_id, secret_hash, password_hash, expires_at)
-            select id, $5::uuid, $6::uuid, $7, $8::text, $10 from added
+            insert into share_links (id, playlist_id, video_id, secret_hash, password_hash, expires_at, channel_id)
+            select id, $5::uuid, $6::uuid, $7, $8::text, $10, $12::text from added
             """,
             [
                 link.Id,
@@ -97,6 +103,7 @@ public sealed class ShareLinkStore(LifecycleDatabase database)
                 link.CreatedAt,
                 link.ExpiresAt,
                 MaxPerOwner,
+                link.ChannelId,
             ],
             ct
         );
@@ -105,7 +112,7 @@ public sealed class ShareLinkStore(LifecycleDatabase database)
             return ShareLinkOutcome.TooMany;
         }
 
-        await transaction.AuditAsync("share_link.create", link.Id, [("opens", $"{link.PlaylistId ?? link.VideoId}")], ct);
+        await transaction.AuditAsync("share_link.create", link.Id, [("opens", link.ChannelId ?? $"{link.PlaylistId ?? link.VideoId}")], ct);
         await transaction.CommitAsync(ct);
         return ShareLinkOutcome.Created;
     }
@@ -143,6 +150,7 @@ public sealed class ShareLinkStore(LifecycleDatabase database)
             row.GetFieldValue<byte[]>(6),
             row.GetNullable<string>(7),
             row.GetFieldValue<DateTimeOffset>(8),
-            row.GetFieldValue<DateTimeOffset>(9)
+            row.GetFieldValue<DateTimeOffset>(9),
+            row.GetNullable<string>(10)
         );
 }

@@ -17,7 +17,14 @@ public sealed record ChannelInfo(
     PushUrls? PushUrls,
     string? Refusal,
     LiveStreamInfo? Broadcast
-);
+)
+{
+    public string? TimeZone { get; init; }
+
+    public bool PrivateRecordings { get; init; }
+
+    public string? PosterUrl { get; init; }
+}
 
 public sealed record ChannelList(IReadOnlyList<ChannelInfo> Channels);
 
@@ -26,6 +33,8 @@ public sealed record ChannelList(IReadOnlyList<ChannelInfo> Channels);
 /// <param name="Manifest">What to play, if anything.</param>
 public sealed record LiveStatus(string Title, string State, DateTimeOffset? StartTime, int Viewers, string? StreamId, string? Manifest)
 {
+    public string? Poster { get; init; }
+
     [JsonIgnore]
     public bool IsOnAir => State is "live" or "interrupted";
 }
@@ -46,4 +55,14 @@ public sealed record ChannelEdit(
     bool? Rehearsal = null,
     Guid? PlaylistId = null,
     DateTimeOffset? NextStartAt = null
-);
+)
+{
+    /// <summary>An IANA name such as Europe/Berlin, for the date and time in titles.</summary>
+    public string? TimeZone { get; init; }
+
+    /// <summary>Whether only the owner sees a new recording, until its visibility is changed.</summary>
+    public bool? PrivateRecordings { get; init; }
+}
+
+/// <param name="Token">A playback token for the channel's status and manifest.</param>
+public sealed record SharedChannel(string Id, string Title, string Token, IReadOnlyList<Video> Recordings);

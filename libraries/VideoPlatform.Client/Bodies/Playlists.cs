@@ -23,8 +23,11 @@ public sealed record ShareLinkInfo(Guid Id, string Name, bool HasPassword, strin
 
 public sealed record ShareLinkList(IReadOnlyList<ShareLinkInfo> ShareLinks);
 
-/// <summary>What a share link opens: one of the two.</summary>
-public sealed record SharedInfo(PlaylistInfo? Playlist, Video? Video);
+/// <summary>What a share link opens: one of the three.</summary>
+public sealed record SharedInfo(PlaylistInfo? Playlist, Video? Video)
+{
+    public SharedChannel? Channel { get; init; }
+}
 
 public sealed record AuthorInfo(Guid Id, string? DisplayName);
 

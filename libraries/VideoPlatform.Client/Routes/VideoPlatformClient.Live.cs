@@ -87,6 +87,15 @@ public sealed partial class VideoPlatformClient
     public Task<ChannelInfo> RotateChannelKeyAsync(string channelId, CancellationToken ct = default) =>
         SendAsync<ChannelInfo>(new(Post, $"/api/v1/channels/{Segment(channelId)}/rotate-key") { IsRepeatable = true }, ct);
 
+    public Task PutChannelPosterAsync(string channelId, byte[] image, CancellationToken ct = default) =>
+        RunAsync(new(Put, $"/api/v1/channels/{Segment(channelId)}/poster", new ByteArrayContent(image)), ct);
+
+    public Task DownloadChannelPosterAsync(string channelId, Stream to, CancellationToken ct = default) =>
+        DownloadWholeAsync($"/api/v1/public/channels/{Segment(channelId)}/poster", to, ct);
+
+    public Task DeleteChannelPosterAsync(string channelId, CancellationToken ct = default) =>
+        RunAsync(new(Delete, $"/api/v1/channels/{Segment(channelId)}/poster"), ct);
+
     public Task<ChannelInfo> EndBroadcastAsync(string channelId, CancellationToken ct = default) =>
         SendAsync<ChannelInfo>(new(Post, $"/api/v1/channels/{Segment(channelId)}/end"), ct);
 

@@ -51,6 +51,7 @@ public static class EditingApi
         VersionRoutes.Map(video);
         PosterRoutes.Map(video);
         OptimizationRoutes.Map(video);
+        ChannelPosterRoutes.Map(routes);
     }
 
     private sealed class Expiry(VersionStore versions, IOptions<VideoOptions> options)

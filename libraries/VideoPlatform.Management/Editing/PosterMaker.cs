@@ -28,7 +28,10 @@ internal sealed partial class PosterMaker(
 
     public void Dispose() => _decoding.Dispose();
 
-    public async Task<ProblemResult?> FromImageAsync(Guid videoId, HttpRequest request, CancellationToken ct)
+    public Task<ProblemResult?> FromImageAsync(Guid videoId, HttpRequest request, CancellationToken ct) =>
+        FromImageAsync(request, jpeg => StoreAsync(videoId, null, jpeg, ct), ct);
+
+    public async Task<ProblemResult?> FromImageAsync(HttpRequest request, Func<byte[], Task<ProblemResult?>> store, CancellationToken ct)
     {
         if (request.ContentLength > MaxImageBytes)
         {
@@ -39,7 +42,7 @@ internal sealed partial class PosterMaker(
         var length = await request.Body.ReadAtLeastAsync(image, image.Length, throwOnEndOfStream: false, ct);
         return length > MaxImageBytes ? Problems.TooLarge.ToResult(ImageRule)
             : image.AsSpan().StartsWith("--"u8) ? Problems.NotImage.ToResult("Send the image itself as the body, not a form.")
-            : await StoreAsync(videoId, null, () => encoder.FromImageAsync(image.AsMemory(0, length), ct), ct);
+            : await MakeAsync(isUpload: true, () => encoder.FromImageAsync(image.AsMemory(0, length), ct), store, ct);
     }
 
     /// <summary>Takes the frame from a rendition, where it is already upright and has its final colours.</summary>
@@ -66,7 +69,7 @@ internal sealed partial class PosterMaker(
         );
         var segment = rendition.Segments.LastOrDefault(each => each.Start <= seconds * rendition.Timescale, rendition.Segments[0]);
         return await ReadAsync([rendition.Init, segment.Object], ct) is { } track
-            ? await StoreAsync(videoId, new(catalogue.Version, seconds), () => encoder.FromFrameAsync(track, seconds, ct), ct)
+            ? await MakeAsync(isUpload: false, () => encoder.FromFrameAsync(track, seconds, ct), jpeg => StoreAsync(videoId, new(catalogue.Version, seconds), jpeg, ct), ct)
             : Problems.Unavailable.ToResult();
     }
 
@@ -93,7 +96,7 @@ internal sealed partial class PosterMaker(
         return joined.ToArray();
     }
 
-    private async Task<ProblemResult?> StoreAsync(Guid videoId, PosterFrame? frame, Func<Task<byte[]>> encode, CancellationToken ct)
+    private async Task<ProblemResult?> MakeAsync(bool isUpload, Func<Task<byte[]>> encode, Func<byte[], Task<ProblemResult?>> store, CancellationToken ct)
     {
         byte[] jpeg;
         await _decoding.WaitAsync(ct);
@@ -102,13 +105,13 @@ internal sealed partial class PosterMaker(
             jpeg = await encode();
         }
         catch (MediaFailureException failure)
-            when (frame is null && failure.Failure.Category is FailureCategory.Media or FailureCategory.Unknown or FailureCategory.Crash)
+            when (isUpload && failure.Failure.Category is FailureCategory.Media or FailureCategory.Unknown or FailureCategory.Crash)
         {
             return Problems.NotImage.ToResult($"The image cannot be read. {ImageRule}");
         }
         catch (MediaFailureException failure)
         {
-            Log.NotMade(logger, videoId, failure.Message, failure.Failure.StderrTail);
+            Log.NotMade(logger, failure.Message, failure.Failure.StderrTail);
             return Problems.Unavailable.ToResult();
         }
         finally
@@ -116,19 +119,22 @@ internal sealed partial class PosterMaker(
             _decoding.Release();
         }
 
-        return await posters.SetAsync(videoId, jpeg, frame, ct) switch
+        return await store(jpeg);
+    }
+
+    private async Task<ProblemResult?> StoreAsync(Guid videoId, PosterFrame? frame, byte[] jpeg, CancellationToken ct) =>
+        await posters.SetAsync(videoId, jpeg, frame, ct) switch
         {
             TransitionOutcome.Missing => Problems.UnknownVideo.ToResult(),
             TransitionOutcome.NotAllowed => Problems.EditConflict.ToResult("The video has changed meanwhile. Choose the poster again."),
             _ => null,
         };
-    }
 
     private sealed class RequestLimit() : ConcurrencyLimit(16);
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The poster of video {VideoId} could not be made: {Reason} {Detail}")]
-        public static partial void NotMade(ILogger logger, Guid videoId, string reason, string detail);
+        [LoggerMessage(LogLevel.Warning, "A poster could not be made: {Reason} {Detail}")]
+        public static partial void NotMade(ILogger logger, string reason, string detail);
     }
 }

@@ -4,7 +4,7 @@ using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Sharing;
 
-/// <summary>A new share link, for either a playlist or a video.</summary>
+/// <summary>A new share link, for a playlist, a video or a channel.</summary>
 /// <param name="Name">A note for the owner, up to 100 characters. Viewers do not see it.</param>
 /// <param name="Password">8 to 256 characters. Default: none.</param>
 /// <param name="ExpiresIn">Seconds, 60 to 63072000 (two years). Default: 15811200 (183 days).</param>
@@ -12,6 +12,7 @@ namespace VideoPlatform.Management.Sharing;
 public sealed record ShareLinkRequest(
     string? PlaylistId,
     string? VideoId,
+    string? ChannelId,
     [property: Field(FieldSyntax.Trimmed)] string? Name,
     [property: Field(FieldSyntax.Trimmed)] string? Password,
     int? ExpiresIn
@@ -23,6 +24,7 @@ public sealed record ShareLinkBody(
     Guid Id,
     Guid? PlaylistId,
     Guid? VideoId,
+    string? ChannelId,
     string Name,
     bool HasPassword,
     string? Url,
@@ -39,9 +41,13 @@ public sealed record UnlockRequest(string? Secret, [property: Field(FieldSyntax.
 /// <param name="Credential">The value for `X-Share-Link`. It lasts as long as the link.</param>
 public sealed record UnlockedBody(string Credential);
 
-/// <summary>What a share link opens: either a playlist or a video.</summary>
+/// <param name="Token">A playback token for `/stream/{id}/status` and `/stream/{id}/manifest`.</param>
+/// <param name="Recordings">The newest 200, newest first.</param>
+public sealed record SharedChannelBody(string Id, string Title, string Token, IReadOnlyList<PublicVideoBody> Recordings);
+
+/// <summary>What a share link opens: a playlist, a video or a channel.</summary>
 /// <param name="TokensExpireAt">When the playback tokens in the addresses expire. Repeat the request for new ones.</param>
-public sealed record SharedBody(PublicPlaylistBody? Playlist, PublicVideoBody? Video, DateTimeOffset TokensExpireAt);
+public sealed record SharedBody(PublicPlaylistBody? Playlist, PublicVideoBody? Video, SharedChannelBody? Channel, DateTimeOffset TokensExpireAt);
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,

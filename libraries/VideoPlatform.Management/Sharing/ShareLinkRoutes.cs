@@ -1,4 +1,5 @@
 using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Live;
 using Lifecycle.Store.Sharing;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc;
@@ -18,7 +19,7 @@ internal static class ShareLinkRoutes
     private const int MinSeconds = 60;
     private const int DefaultSeconds = 183 * 86_400;
     private const int MaxSeconds = 730 * 86_400;
-    private const string OneTarget = "Send either playlist_id or video_id.";
+    private const string OneTarget = "Send either playlist_id, video_id or channel_id.";
 
     private const string BodyExample = $$"""
         {"id":"{{Example.Key}}","playlist_id":"{{Example.Entry}}","name":"Spring term","has_password":true,
@@ -33,20 +34,21 @@ internal static class ShareLinkRoutes
     {
         routes = routes.Tagged(
             "Share links",
-            "Links that open a private playlist or video for months. docs/using/courses.md describes them."
+            "Links that open a private playlist, video or channel for months. docs/using/courses.md describes them."
         );
         var own = routes.MapGroup("/api/v1/share-links").RequireAuthorization();
         own.MapPost("/", CreateAsync)
             .Describe("createShareLink", "Create a share link")
             .Takes<ShareLinkRequest>($$"""{"playlist_id":"{{Example.Entry}}","name":"Spring term","password":"green leaves"}""")
             .Returns<ShareLinkBody>(201, "The link.", BodyExample)
-            .Fails(Problems.UnknownPlaylist, Problems.UnknownVideo, Problems.TooManyShareLinks);
+            .Fails(Problems.UnknownPlaylist, Problems.UnknownVideo, Problems.UnknownChannel, Problems.TooManyShareLinks);
         own.MapGet("/", ListAsync)
             .Describe("listShareLinks", "List the account's share links that have not expired")
             .Query<Guid>("playlist_id", "Only the links to this playlist.")
             .Query<Guid>("video_id", "Only the links to this video.")
+            .Query<string>("channel_id", "Only the links to this channel.")
             .Returns<ShareLinksBody>(200, "The links, newest first.", $$"""{"share_links":[{{BodyExample}}]}""")
-            .Fails(Problems.InvalidField, Problems.UnknownPlaylist, Problems.UnknownVideo);
+            .Fails(Problems.InvalidField, Problems.UnknownPlaylist, Problems.UnknownVideo, Problems.UnknownChannel);
         own.MapDelete("/{shareLinkId}", RevokeAsync)
             .Describe("revokeShareLink", "Revoke a share link")
             .Returns(204, "The link no longer opens. Its playback tokens end within 10 s.");
@@ -57,6 +59,7 @@ internal static class ShareLinkRoutes
         ShareLinkRequest body,
         [AsParameters] OwnPlaylists own,
         VideoStore videos,
+        ChannelStore channels,
         ShareLinkStore links,
         ShareLinkKeys keys,
         IPasswordHasher<User> hasher,
@@ -64,14 +67,15 @@ internal static class ShareLinkRoutes
         CancellationToken ct
     )
     {
-        if (Refuse(body) is { } detail)
+        ShareTarget named = new(body.PlaylistId, body.VideoId, body.ChannelId);
+        if (Refuse(body, named) is { } detail)
         {
             return Problems.InvalidField.ToResult(detail);
         }
 
-        if (await FindTargetAsync(body.PlaylistId, body.VideoId, own, videos, ct) is not var (target, ownerId))
+        if (await named.FindAsync(own, videos, channels, ct) is not var (target, ownerId))
         {
-            return UnknownTarget(body.PlaylistId);
+            return named.Unknown.ToResult();
         }
 
         var (id, now) = (Guid.CreateVersion7(), DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds()));
@@ -81,12 +85,13 @@ internal static class ShareLinkRoutes
             ownerId,
             body.Name ?? "",
             publicKey,
-            body.PlaylistId is null ? null : target,
-            body.VideoId is null ? null : target,
+            body.PlaylistId is null ? null : Guid.Parse(target),
+            body.VideoId is null ? null : Guid.Parse(target),
             secretHash,
             body.Password is null ? null : hasher.HashPassword(null!, body.Password),
             now,
-            now.AddSeconds(body.ExpiresIn ?? DefaultSeconds)
+            now.AddSeconds(body.ExpiresIn ?? DefaultSeconds),
+            body.ChannelId
         );
         return await links.CreateAsync(link, ct) switch
         {
@@ -103,22 +108,25 @@ internal static class ShareLinkRoutes
     private static async Task<IResult> ListAsync(
         [FromQuery(Name = "playlist_id")] string? playlistId,
         [FromQuery(Name = "video_id")] string? videoId,
+        [FromQuery(Name = "channel_id")] string? channelId,
         [AsParameters] OwnPlaylists own,
         VideoStore videos,
+        ChannelStore channels,
         ShareLinkStore links,
         ShareLinkKeys keys,
         CancellationToken ct
     )
     {
-        if (playlistId is not null && videoId is not null)
+        ShareTarget named = new(playlistId, videoId, channelId);
+        if (named.Count > 1)
         {
             return Problems.InvalidField.ToResult(OneTarget);
         }
 
-        var target = await FindTargetAsync(playlistId, videoId, own, videos, ct);
-        if (target is null && (playlistId ?? videoId) is not null)
+        var target = await named.FindAsync(own, videos, channels, ct);
+        if (target is null && named.Count > 0)
         {
-            return UnknownTarget(playlistId);
+            return named.Unknown.ToResult();
         }
 
         var found = await links.ListAsync(target?.OwnerId ?? own.Caller.UserId, target?.Id, ct);
@@ -134,22 +142,8 @@ internal static class ShareLinkRoutes
             ? TypedResults.NoContent()
             : Problems.UnknownShareLink.ToResult();
 
-    private static async Task<(Guid Id, Guid OwnerId)?> FindTargetAsync(
-        string? playlistId,
-        string? videoId,
-        OwnPlaylists own,
-        VideoStore videos,
-        CancellationToken ct
-    ) =>
-        await own.FindAsync(playlistId ?? "", ct) is { } playlist ? (playlist.Id, playlist.OwnerId)
-        : await VideoRoutes.FindAsync(videoId ?? "", own.Caller, videos, ct) is { OwnerId: { } ownerId } video ? (video.Id, ownerId)
-        : null;
-
-    private static ProblemResult UnknownTarget(string? playlistId) =>
-        (playlistId is null ? Problems.UnknownVideo : Problems.UnknownPlaylist).ToResult();
-
-    private static string? Refuse(ShareLinkRequest body) =>
-        (body.PlaylistId is null) == (body.VideoId is null) ? OneTarget
+    private static string? Refuse(ShareLinkRequest body, ShareTarget named) =>
+        named.Count != 1 ? OneTarget
         : body.Name is { } name && (name.Length > MaxNameChars || !name.IsText())
             ? $"name must have up to {MaxNameChars} characters, without control characters."
         : body.Password?.Length is < MinPasswordChars or > MaxPasswordChars
@@ -164,6 +158,7 @@ internal static class ShareLinkRoutes
             link.Id,
             link.PlaylistId,
             link.VideoId,
+            link.ChannelId,
             link.Name,
             link.PasswordHash is not null,
             At("/shared"),

@@ -1,5 +1,6 @@
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Limiting;
+using Lifecycle.Store.Live;
 using Lifecycle.Store.Playback;
 using Lifecycle.Store.Playlists;
 using Lifecycle.Store.Sharing;
@@ -24,7 +25,7 @@ internal static class SharedContentRoutes
             .AllowAnonymous()
             .Describe("openShareLink", "What a share link opens, with playback tokens in its addresses")
             .Header(Header, "What follows the # in the link. If it has a password: the credential from `unlockShareLink`.", required: true)
-            .Returns<SharedBody>(200, "The playlist or the video.")
+            .Returns<SharedBody>(200, "The playlist, the video or the channel.")
             .WithExample($$"""{"playlist":{{PublicPlaylistRoutes.BodyExample}},"tokens_expire_at":"2025-01-17T15:00:00Z"}""")
             .Fails(Problems.UnknownShareLink, Problems.SharePassword);
 
@@ -46,6 +47,7 @@ internal static class SharedContentRoutes
         ShareLinkKeys keys,
         PlaylistStore playlists,
         VideoStore store,
+        ChannelStore channels,
         AuthorStore authors,
         TimeProvider time,
         CancellationToken ct
@@ -64,12 +66,13 @@ internal static class SharedContentRoutes
 
         var playlist = link.PlaylistId is { } playlistId ? await playlists.FindAsync(playlistId, ct) : null;
         var video = link.VideoId is { } videoId ? await store.FindAsync(videoId, ct) : null;
-        if ((playlist?.OwnerId ?? video?.OwnerId) != link.OwnerId)
+        var channel = link.ChannelId is { } channelId ? await channels.FindAsync(channelId, ct) : null;
+        if ((playlist?.OwnerId ?? video?.OwnerId ?? channel?.OwnerId) != link.OwnerId)
         {
             return Problems.UnknownShareLink.ToResult();
         }
 
-        var videos = playlist is null ? [video!] : await playlists.VideosAsync(playlist, ct);
+        var videos = channel is not null ? await channels.RecordingsAsync(channel, ct) : playlist is null ? [video!] : await channels.PublishedAsync(await playlists.VideosAsync(playlist, ct), ct);
         var expires = Math.Min((time.GetUtcNow() + _tokenLife).ToUnixTimeSeconds(), link.ExpiresAt.ToUnixTimeSeconds());
         using var key = await keys.SigningKeyOfAsync(link, ct);
         var queries = videos
@@ -86,6 +89,7 @@ internal static class SharedContentRoutes
                     PublicPlaylistRoutes.Watchable(videos, queries, request)
                 ),
             video is null ? null : PublicVideoBody.Of(VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, ""))),
+            channel is null ? null : new(channel.Id, channel.Settings.Title, PlaybackToken.Sign(new(channel.Id, expires), link.Id, key), PublicPlaylistRoutes.Watchable(videos, queries, request)),
             DateTimeOffset.FromUnixTimeSeconds(expires)
         );
         request.HttpContext.Response.Headers.CacheControl = "private, no-store";

@@ -84,6 +84,44 @@ public sealed class AudienceTests(LiveStack stack) : IClassFixture<LiveStack>
         Assert.DoesNotContain(await new LiveAudience(stack.Store.Database).ListPublicAsync(Ct), each => each.Id == channel);
     }
 
+    [Fact]
+    public async Task A_channel_shows_its_previous_recording_until_the_owner_publishes_the_last_one()
+    {
+        var (channel, _) = await ChannelAsync("unlisted");
+        var previous = await BroadcastAsync(channel);
+        await previous.EndAsync();
+        await previous.RecordAsync("READY");
+        var last = await BroadcastAsync(channel);
+        await stack.Store.ExecuteAsync("update streams set has_private_recording = true where id = $1", last.Id);
+        await UntilAsync($"/stream/{channel}/status", $"{last.Path}/manifest");
+
+        await last.EndAsync();
+        Assert.Equal(HttpStatusCode.NotFound, await stack.Replica.StatusAsync($"{last.Path}/manifest"));
+        await UntilAsync($"/stream/{channel}/status", $"{previous.VideoId}");
+        await last.RecordAsync("READY");
+        await UntilAsync($"/stream/{channel}/status", $"{last.VideoId}");
+    }
+
+    [Fact]
+    public async Task An_unfinished_recording_is_shown_if_the_live_segments_lack_much_of_it()
+    {
+        var broadcast = await BroadcastAsync((await ChannelAsync("unlisted")).Id);
+        await broadcast.EndAsync();
+        await broadcast.RecordAsync("PROCESSING");
+        await stack.Store.ExecuteAsync(
+            """
+            with job as (insert into jobs (id, video_id, state, version) values ($1, $1, 'processing', 1))
+            insert into outlines (job_id, outline) values ($1, '{}')
+            """,
+            broadcast.VideoId
+        );
+        const string Probed = "update videos set probe = jsonb_build_object('durationSeconds', $2) where id = $1";
+        await stack.Store.ExecuteAsync(Probed, broadcast.VideoId, 5);
+        await UntilAsync($"{broadcast.Path}/status", $"{broadcast.Path}/manifest");
+        await stack.Store.ExecuteAsync(Probed, broadcast.VideoId, 60);
+        await UntilAsync($"{broadcast.Path}/status", $"{broadcast.VideoId}/manifest?seekable=1");
+    }
+
     private Task<string> UntilAsync(string path, string text) =>
         Poll.UntilAsync(
             () => stack.Replica.Client.GetStringAsync(path, Ct),
