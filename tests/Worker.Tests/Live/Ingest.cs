@@ -110,6 +110,15 @@ internal sealed class Ingest : IAsyncDisposable
         return port;
     }
 
+    /// <summary>Waits for an RTMP player, then sends it a file as fast as it reads.</summary>
+    /// <returns>The URL.</returns>
+    public string ListenRtmp(string source)
+    {
+        var url = $"rtmp://127.0.0.1:{FreePorts.Tcp()}/live/file";
+        _broadcasters.Add(Process.Start("ffmpeg", ["-nostdin", "-v", "fatal", "-i", source, .. $"-c copy -f flv -listen 1 {url}".Split(' ')]));
+        return url;
+    }
+
     public async ValueTask DisposeAsync()
     {
         foreach (var process in _broadcasters)

@@ -82,9 +82,9 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
     [Trait("Category", "Long")]
     public async Task An_input_above_the_accepted_bit_rate_is_dropped_and_one_below_goes_on()
     {
-        var primary = Ingest.ListenSrt(await Tool.WithSrtAsync(), await LiveSources.TooFastAsync(14));
+        var primary = Ingest.ListenRtmp(await LiveSources.TooFastAsync(14)); // SRT drops what a busy machine cannot read in time
         Ingest.Push("backup", await LiveSources.PushAsync("25", 60));
-        var id = await Store.ProvisionAsync($"srt://127.0.0.1:{primary}?mode=caller", Ingest.UrlOf("backup"));
+        var id = await Store.ProvisionAsync(primary, Ingest.UrlOf("backup"));
         await using var worker = WorkerProcess.Start(Store);
         await Poll.UntilAsync(
             () => worker.Output.Contains("ended, InputTooFast", StringComparison.Ordinal),
