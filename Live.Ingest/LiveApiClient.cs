@@ -7,7 +7,14 @@ internal static class LiveApiClient
 {
     /// <summary>Each call has its own connection, because a replaced Live.Api has another IP address.</summary>
     public static HttpClient Create(IngestOptions options, IngestCredential credential, TimeSpan timeout) =>
-        new(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.Zero, AllowAutoRedirect = false, UseProxy = false })
+        new(
+            new SocketsHttpHandler
+            {
+                PooledConnectionLifetime = TimeSpan.Zero,
+                AllowAutoRedirect = false,
+                UseProxy = false,
+            }
+        )
         {
             BaseAddress = new($"http://{options.LiveApi}/ingest/"),
             DefaultRequestHeaders = { { IngestCredential.Header, credential.Of(options.Secret) } },

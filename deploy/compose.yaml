@@ -209,11 +209,12 @@ services:
       args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Live.Ingest"]
     mem_limit: ${INGEST_MEMORY:-512m}
     ports: ["${INGEST_PORT:-1935}:1935", "${RTMPS_PORT:-127.0.0.1:}:1936"]
-    volumes: ["ingest-tmp:/tmp", "./${RTMPS_FOLDER:-authorities}:/certificates:ro", "./authorities:/authorities:ro"]
+    volumes: ["ingest-data:/data", "ingest-tmp:/tmp", "./${RTMPS_FOLDER:-authorities}:/certificates:ro", "./authorities:/authorities:ro"]
     environment:
       OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
       ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
       HTTP_PORTS: "8080"
+      STATE_DIRECTORY: "/data"
       LIVE_API: "live-api:8080"
       RTMP_PORT: "1935"
       Ingest__Secret: "${STREAM_PLAY_SECRET}"
@@ -452,6 +453,7 @@ volumes:
   migrations-tmp:
   upload-api-tmp:
   live-api-tmp:
+  ingest-data:
   ingest-tmp:
   storage-metadata-tmp:
   storage-node-1-data:

@@ -60,7 +60,8 @@ internal static class ChannelFields
         public bool Flag() =>
             value.ValueKind is JsonValueKind.True or JsonValueKind.False ? value.GetBoolean() : Refuse("must be true or false.", false);
 
-        public string? Text() => value.ValueKind != JsonValueKind.Null && issues.ReadsText(value, name, MaxTitle, out var text) ? text : null;
+        public string? Text() =>
+            value.ValueKind != JsonValueKind.Null && issues.ReadsText(value, name, MaxTitle, out var text) ? text : null;
 
         public Guid? Id() =>
             value.ValueKind == JsonValueKind.Null ? null

@@ -148,10 +148,7 @@ internal static class ChannelRoutes
             issues.Add("timeZone must be a name such as Europe/Berlin or America/Chicago, or null.");
         }
 
-        if (changed.PlaylistId is { } playlist
-            && playlist != current.PlaylistId
-            && !await store.OwnsPlaylistAsync(ownerId, playlist, ct)
-        )
+        if (changed.PlaylistId is { } playlist && playlist != current.PlaylistId && !await store.OwnsPlaylistAsync(ownerId, playlist, ct))
         {
             issues.Add("playlistId must name one of the owner's playlists.");
         }

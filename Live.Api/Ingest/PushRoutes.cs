@@ -27,8 +27,9 @@ internal static class PushRoutes
             .MapGroup("/ingest/pushes")
             .WithMetadata(new RouteAccess("the ingest"))
             .ExcludeFromDescription()
-            .AddEndpointFilter(static (context, next) =>
-                TicketOf(context.HttpContext.Request) is not null ? next(context) : new(TypedResults.StatusCode(Status403Forbidden))
+            .AddEndpointFilter(
+                static (context, next) =>
+                    TicketOf(context.HttpContext.Request) is not null ? next(context) : new(TypedResults.StatusCode(Status403Forbidden))
             );
         push.MapPost("/report", ReportAsync);
         push.MapPost("/pieces", StoreAsync).WithMetadata(new RequestSizeLimitAttribute(MaxPieceBytes));
@@ -38,7 +39,11 @@ internal static class PushRoutes
 
     private static async Task<IResult> ReportAsync(HttpRequest request, PushStore pushes, CancellationToken ct) =>
         await request.ReadFromJsonAsync(PushJson.Default.PushReport, ct) is { } report
-            ? PlainJson.Answer(await pushes.ReportAsync(TicketOf(request)!.Id, report, ct), PushJson.Default.PushVerdict, "application/json")
+            ? PlainJson.Answer(
+                await pushes.ReportAsync(TicketOf(request)!.Id, report, ct),
+                PushJson.Default.PushVerdict,
+                "application/json"
+            )
             : TypedResults.StatusCode(Status400BadRequest);
 
     /// <summary>Responds with 204 only when the piece is durable, because the ingest then deletes it.</summary>

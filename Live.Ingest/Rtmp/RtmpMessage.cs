@@ -37,7 +37,9 @@ internal readonly record struct RtmpMessage(RtmpType Type, uint StreamId, uint T
     {
         var (type, body) = Type == RtmpType.Amf3Data && Body.Span is [0, ..] ? (RtmpType.Data, Body[1..]) : (Type, Body);
         var prefix = type == RtmpType.Data && body.Span.StartsWith(SetDataFrame) ? SetDataFrame.Length : 0;
-        return type is RtmpType.Audio or RtmpType.Video or RtmpType.Data ? new(type, ServerMessages.StreamId, Timestamp, body[prefix..]) : null;
+        return type is RtmpType.Audio or RtmpType.Video or RtmpType.Data
+            ? new(type, ServerMessages.StreamId, Timestamp, body[prefix..])
+            : null;
     }
 
     /// <summary>Reads the number that a protocol control message carries.</summary>

@@ -7,7 +7,11 @@ namespace Live.Ingest.Sessions;
 /// <summary>Calls Live.Api's /ingest routes about a client. An admitted client needs no response, so Live.Api can restart.</summary>
 internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, ILogger<LiveApiCallbacks> logger) : IDisposable
 {
-    private readonly HttpClient _http = LiveApiClient.Create(options.Value, IngestCredential.Pushes, TimeSpan.FromSeconds(options.Value.CallbackTimeoutSeconds));
+    private readonly HttpClient _http = LiveApiClient.Create(
+        options.Value,
+        IngestCredential.Pushes,
+        TimeSpan.FromSeconds(options.Value.CallbackTimeoutSeconds)
+    );
 
     /// <returns>Whether Live.Api responded with 2xx in time.</returns>
     public async Task<bool> AllowsAsync(StreamClaim claim, CancellationToken ct) =>

@@ -92,7 +92,7 @@ internal sealed partial class PushSender(IOptions<IngestOptions> options, TimePr
         var buffer = ArrayPool<byte>.Shared.Rent(piece.Bytes);
         try
         {
-            if (PieceFormat.ToFlv(buffer.AsSpan(0, piece.Read(buffer))) is ( > 0 and var bytes, var milliseconds))
+            if (PieceFormat.ToFlv(buffer.AsSpan(0, piece.Read(buffer))) is (> 0 and var bytes, var milliseconds))
             {
                 using ByteArrayContent content = new(buffer, 0, bytes);
                 var route = $"pieces?index={piece.Index}&start={piece.Start}&end={piece.Start + milliseconds}";
@@ -102,7 +102,8 @@ internal sealed partial class PushSender(IOptions<IngestOptions> options, TimePr
 
             return null;
         }
-        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException || SpoolPiece.IsDiskFault(exception))
+        catch (Exception exception)
+            when (exception is HttpRequestException or OperationCanceledException || SpoolPiece.IsDiskFault(exception))
         {
             ct.ThrowIfCancellationRequested();
             return skipsUnreadable && SpoolPiece.IsDiskFault(exception) ? null : push.ReasonOf(exception);

@@ -36,7 +36,10 @@ internal sealed class RecordingLosses
     {
         var listed = _losses
             .Take(MaxListed)
-            .Select(loss => $"{loss.Seconds:0.0#} s of the broadcast are missing at {TimeSpan.FromSeconds((int)loss.At)} of the untrimmed recording. {loss.Reason}");
+            .Select(loss =>
+                $"{loss.Seconds:0.0#} s of the broadcast are missing at {TimeSpan.FromSeconds((int)loss.At)} "
+                + $"of the untrimmed recording. {loss.Reason}"
+            );
         return _losses.Count <= MaxListed
             ? [.. listed]
             : [.. listed, $"Another {_losses.Skip(MaxListed).Sum(loss => loss.Seconds):0.0#} s are missing at later places."];

@@ -11,7 +11,15 @@ namespace Streaming.Api.Live;
 /// <param name="StreamId">For a channel: its running broadcast, or else its last one.</param>
 /// <param name="Manifest">What to play, with the request's token or entitlement. Absent if there is nothing.</param>
 /// <param name="Poster">A channel's, with the request's token. Absent if it has none.</param>
-public sealed record LiveStatusBody(string Title, string State, DateTime? StartTime, int Viewers, string? StreamId, string? Manifest, string? Poster);
+public sealed record LiveStatusBody(
+    string Title,
+    string State,
+    DateTime? StartTime,
+    int Viewers,
+    string? StreamId,
+    string? Manifest,
+    string? Poster
+);
 
 /// <summary>Serves the state of streams and channels, and a channel's permanent manifest address.</summary>
 internal sealed class AudienceEndpoints(

@@ -35,7 +35,8 @@ internal static class LivePresentation
 
         PresentedTrack Present(LiveTrackRow row)
         {
-            var rated = (isReplay ? Array.Find(timeline.Kept, each => each.Generation.Number == row.Generation)?.Generation : null) ?? newest;
+            var rated = (isReplay ? Array.Find(timeline.Kept, each => each.Generation.Number == row.Generation)?.Generation : null)
+                ?? newest;
             var (peak, average) = Rate(timeline, rated, rated.IndexFor(row.Name, row.IsVideo));
             var segments = SegmentsOf(timeline, row, hasParts: edge is not null);
             return new(row.Name, row.Codecs, peak, average, stream.HasEnded ? segments : segments.Concat(OpenSegmentOf(timeline, row)))

@@ -52,7 +52,6 @@ internal static class EditActions
             );
             return context.Done("The poster was changed.");
         });
-
     }
 
     private static async Task<IResult> StartAsync(HttpContext context, PlatformApi api, HttpMethod method, string path, object body)

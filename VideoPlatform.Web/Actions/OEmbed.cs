@@ -32,7 +32,9 @@ internal static class OEmbed
 
         var embedded = kind == "live/" ? id : $"{Guid.Parse(id)}";
         var (width, height) = EmbedCodes.SizeOf(video, maxwidth ?? DefaultWidth, maxheight ?? int.MaxValue);
-        var thumbnail = video.Poster is null ? null : await PosterSize.FindAsync(api, kind == "live/" ? video.Poster : $"/stream/{video.Id}/poster");
+        var thumbnail = video.Poster is null
+            ? null
+            : await PosterSize.FindAsync(api, kind == "live/" ? video.Poster : $"/stream/{video.Id}/poster");
         Dictionary<string, object> answer = new()
         {
             ["version"] = "1.0",

@@ -130,6 +130,10 @@ create table channels (
     next_start_at timestamp with time zone,
     refusal text,
     created_at timestamp with time zone not null default now(),
+    time_zone text,
+    has_private_recordings boolean not null default false,
+    poster bytea,
+    poster_at timestamp with time zone,
     PRIMARY KEY (id),
     FOREIGN KEY (owner_id) REFERENCES users(id) ON DELETE CASCADE,
     FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE SET NULL,
@@ -138,6 +142,7 @@ create table channels (
 );
 CREATE INDEX channels_owner_id_idx ON channels USING btree (owner_id);
 CREATE INDEX channels_playlist_id_idx ON channels USING btree (playlist_id);
+CREATE TRIGGER forget_channel_links BEFORE DELETE ON channels FOR EACH ROW EXECUTE FUNCTION forget_channel_links();
 
 create table chunk_uploads (
     id uuid not null,
@@ -323,12 +328,35 @@ create table live_parts (
     CHECK (duration > 0::double precision)
 );
 
+create table live_pushes (
+    id uuid not null,
+    stream_id text not null,
+    generation integer not null,
+    began_at timestamp with time zone not null default now(),
+    ended_at timestamp with time zone,
+    is_finished boolean not null default false,
+    received_milliseconds bigint not null default 0,
+    received_at timestamp with time zone,
+    stored_milliseconds bigint not null default 0,
+    stored_bytes bigint not null default 0,
+    next_piece integer not null default 0,
+    dropping_since timestamp with time zone,
+    silence interval not null default '00:00:00'::interval,
+    checked_at timestamp with time zone not null default now(),
+    PRIMARY KEY (id),
+    UNIQUE (stream_id, generation),
+    FOREIGN KEY (stream_id) REFERENCES live_sessions(stream_id) ON DELETE CASCADE
+);
+CREATE INDEX live_pushes_open ON live_pushes USING btree (stream_id) WHERE NOT is_finished;
+
 create table live_recordings (
     stream_id text not null,
     sequence bigint not null,
     generation integer not null,
     object_key text not null,
     bytes bigint not null,
+    start_milliseconds bigint,
+    end_milliseconds bigint,
     PRIMARY KEY (stream_id, sequence),
     FOREIGN KEY (stream_id) REFERENCES live_sessions(stream_id) ON DELETE CASCADE
 );
@@ -374,10 +402,12 @@ create table live_sessions (
     published_at timestamp with time zone,
     player_ingest text not null default ''::text,
     players integer not null default 0,
+    is_spooled boolean not null default false,
+    wait_reason text,
     PRIMARY KEY (stream_id),
     FOREIGN KEY (stream_id) REFERENCES streams(id) ON DELETE CASCADE,
     CHECK (slots > 0),
-    CHECK (state = ANY (ARRAY['reserved'::text, 'encoding'::text, 'parked'::text, 'recording'::text, 'closed'::text]))
+    CHECK (state = ANY (ARRAY['reserved'::text, 'encoding'::text, 'parked'::text, 'waiting'::text, 'recording'::text, 'closed'::text]))
 );
 CREATE INDEX live_sessions_open ON live_sessions USING btree (state, run_after) WHERE state <> 'closed'::text;
 CREATE INDEX live_sessions_unswept ON live_sessions USING btree (created_at) WHERE state = 'closed'::text AND sweeps < 2;
@@ -544,13 +574,16 @@ create table share_links (
     secret_hash bytea not null,
     password_hash text,
     expires_at timestamp with time zone not null,
+    channel_id text,
     PRIMARY KEY (id),
     UNIQUE (secret_hash),
+    FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE,
     FOREIGN KEY (id) REFERENCES signing_keys(id) ON DELETE CASCADE,
     FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE CASCADE,
     FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE,
-    CHECK (num_nonnulls(playlist_id, video_id) = 1)
+    CHECK (num_nonnulls(playlist_id, video_id, channel_id) = 1)
 );
+CREATE INDEX share_links_channel_id_idx ON share_links USING btree (channel_id);
 CREATE INDEX share_links_playlist ON share_links USING btree (playlist_id);
 CREATE INDEX share_links_video ON share_links USING btree (video_id);
 
@@ -644,6 +677,7 @@ create table streams (
     channel_id text,
     is_rehearsal boolean not null default false,
     reconnect_seconds integer,
+    has_private_recording boolean not null default false,
     PRIMARY KEY (id),
     UNIQUE (video_id),
     FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE SET NULL,
@@ -971,6 +1005,7 @@ create table videos (
     is_edited boolean not null default false,
     allows_download boolean not null default false,
     ready_at timestamp with time zone,
+    recording_losses text[],
     PRIMARY KEY (id),
     FOREIGN KEY (owner_id) REFERENCES users(id),
     CHECK (privacy = ANY (ARRAY['public'::text, 'unlisted'::text, 'internal'::text, 'private'::text])),
@@ -1154,6 +1189,17 @@ begin
         delete from caption_jobs where video_id = video;
     end if;
     return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION public.forget_channel_links()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'public', 'pg_temp'
+AS $function$
+begin
+    delete from signing_keys where id in (select id from share_links where channel_id = old.id);
+    return old;
 end $function$;
 
 CREATE OR REPLACE FUNCTION public.forget_viewing()

@@ -179,7 +179,9 @@ public sealed class ChannelTests(LiveFixture live) : IClassFixture<LiveFixture>
         ];
 
     private Task<string?> BeginAsync(TargetOwner owner) =>
-        live.Host.Get<ChannelBroadcasts>().JoinOrBeginAsync(owner.Id, Api.Ingest.StreamKeys.SaltOf(owner.PushPath.Split('=')[1]), mayWait: false, Ct);
+        live
+            .Host.Get<ChannelBroadcasts>()
+            .JoinOrBeginAsync(owner.Id, Api.Ingest.StreamKeys.SaltOf(owner.PushPath.Split('=')[1]), mayWait: false, Ct);
 
     private Task<IngestHost> IngestAsync(params string[] settings) =>
         IngestHost.StartAsync([$"LiveApi={live.Host.Http.BaseAddress!.Authority}", "CheckSeconds=0.2", .. settings]);

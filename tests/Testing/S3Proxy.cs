@@ -101,7 +101,9 @@ public sealed class S3Proxy : IAsyncDisposable
             new(context.Request.Method),
             new Uri(_target, context.Request.Path + context.Request.QueryString)
         );
-        request.Content = context.Request is { ContentLength: null, Headers.TransferEncoding.Count: 0 } ? null : new StreamContent(context.Request.Body);
+        request.Content = context.Request is { ContentLength: null, Headers.TransferEncoding.Count: 0 }
+            ? null
+            : new StreamContent(context.Request.Body);
         foreach (var header in context.Request.Headers)
         {
             // Forwards all headers, including Host, because they are part of the signature.

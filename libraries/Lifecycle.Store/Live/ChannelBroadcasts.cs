@@ -65,7 +65,13 @@ public sealed class ChannelBroadcasts(
     /// use up the owner's hourly limit.
     /// </summary>
     /// <returns>Why the transaction must be rolled back, if so.</returns>
-    private async Task<string?> BeginAsync(LifecycleTransaction transaction, StreamRequest request, Guid ownerId, bool mayWait, CancellationToken ct)
+    private async Task<string?> BeginAsync(
+        LifecycleTransaction transaction,
+        StreamRequest request,
+        Guid ownerId,
+        bool mayWait,
+        CancellationToken ct
+    )
     {
         const string MayBroadcast = "select disabled_at is null and role <> 'viewer' from users where id = $1";
         if (!await transaction.Connection.ScalarAsync<bool>(MayBroadcast, [ownerId], ct))

@@ -17,7 +17,15 @@ public sealed record ChannelSettings(
 );
 
 /// <param name="Refusal">Why the last push with the right key started no broadcast.</param>
-public sealed record LiveChannel(string Id, Guid OwnerId, Guid KeySalt, string? Refusal, DateTime CreatedAt, ChannelSettings Settings, DateTime? PosterAt)
+public sealed record LiveChannel(
+    string Id,
+    Guid OwnerId,
+    Guid KeySalt,
+    string? Refusal,
+    DateTime CreatedAt,
+    ChannelSettings Settings,
+    DateTime? PosterAt
+)
 {
     public AccessResource Resource => new(OwnerId, Settings.Visibility, Id);
 }
@@ -51,7 +59,9 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
 
     /// <returns><see langword="null"/> if there is none, or the caller may not manage it.</returns>
     public async Task<LiveChannel?> FindManagedAsync(string? id, Principal caller, CancellationToken ct) =>
-        ChannelIds.IsValid(id) && await FindAsync(id, ct) is { } channel && caller.May(AccessAction.Manage, channel.Resource) ? channel : null;
+        ChannelIds.IsValid(id) && await FindAsync(id, ct) is { } channel && caller.May(AccessAction.Manage, channel.Resource)
+            ? channel
+            : null;
 
     public Task<List<LiveChannel>> ListAsync(Guid ownerId, CancellationToken ct) =>
         database.Source.ListAsync($"select {Columns} from channels where owner_id = $1 order by created_at desc", [ownerId], Map, ct);

@@ -47,7 +47,7 @@ public sealed class LiveAudience(LifecycleDatabase database)
         where s.taken_down_at is null and coalesce(s.persisted_at, s.playback_at) is not null and v.state is distinct from 'DELETED'
         """;
 
-    /// <summary>Skips what the channel's viewers cannot see. Anyone can find a public channel, so it skips unlisted recordings too.</summary>
+    /// <summary>Skips what its viewers cannot see. Anyone can find a public channel, so it skips unlisted recordings too.</summary>
     private const string LatestOfChannelSql = $"""
         {StreamSql} and s.channel_id = $1 and not s.is_rehearsal and (l.generation > 0 or v.id is not null)
             and case (select visibility from channels where id = $1) when 'private' then {AccessSql.Channel} is not null

@@ -24,7 +24,12 @@ public sealed class LiveRecordings(LifecycleDatabase database, StreamTransitions
             where stream_id = $1 order by sequence
             """,
             [streamId],
-            row => new RecordedPiece(row.GetInt32(0), row.GetString(1), row.GetInt64(2), row.IsDBNull(3) ? null : new(row.GetInt64(3), row.GetInt64(4))),
+            row => new RecordedPiece(
+                row.GetInt32(0),
+                row.GetString(1),
+                row.GetInt64(2),
+                row.IsDBNull(3) ? null : new(row.GetInt64(3), row.GetInt64(4))
+            ),
             ct
         );
 

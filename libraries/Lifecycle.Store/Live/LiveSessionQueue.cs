@@ -139,11 +139,7 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
         database.Source.ScalarAsync<bool>("select exists (select from live_sessions where state <> 'closed')", [], ct);
 
     public Task<bool> IsRecordingDueAsync(CancellationToken ct) =>
-        database.Source.ScalarAsync<bool>(
-            $"select exists (select from live_sessions l where {IsRecordingDue})",
-            [],
-            ct
-        );
+        database.Source.ScalarAsync<bool>($"select exists (select from live_sessions l where {IsRecordingDue})", [], ct);
 
     /// <summary>Renews the lease and reports when media last arrived.</summary>
     /// <returns>The stream's state, or <see langword="null"/> if another worker holds the session or it has ended.</returns>

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
@@ -5,6 +6,7 @@ using Lifecycle.Store.Objects;
 namespace Lifecycle.Store.Live;
 
 /// <summary>A stretch of a push, in milliseconds from its beginning.</summary>
+[StructLayout(LayoutKind.Auto)]
 public readonly record struct PushRange(long Start, long End);
 
 public enum PieceOutcome

@@ -287,7 +287,11 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
             row.GetGuid(19),
             row.GetNullable<string>(20),
             row.GetNullable<string>(21),
-            PushProblems.AddTo(row.GetNullable<string>(22) is { } report ? JsonSerializer.Deserialize(report, StreamJson.Default.InputReport) : null, row, 30),
+            PushProblems.AddTo(
+                row.GetNullable<string>(22) is { } report ? JsonSerializer.Deserialize(report, StreamJson.Default.InputReport) : null,
+                row,
+                30
+            ),
             row.GetNullable<DateTime?>(23),
             Takedown.Read(row, 24),
             row.GetNullable<Guid?>(26),

@@ -64,8 +64,27 @@ public sealed partial class VideoPlatformClient
     ) => ListAsync<ShareLinkInfo>(new(Get, WithQuery("/api/v1/share-links", new { playlistId, videoId })), "share_links", ct);
 
     /// <param name="expiresIn">Seconds. The default is half a year.</param>
-    public Task<ShareLinkInfo> CreateChannelShareLinkAsync(string channelId, string? name = null, string? password = null, int? expiresIn = null, CancellationToken ct = default) =>
-        SendAsync<ShareLinkInfo>(new(Post, "/api/v1/share-links", new { channelId, name, password, expiresIn }), ct);
+    public Task<ShareLinkInfo> CreateChannelShareLinkAsync(
+        string channelId,
+        string? name = null,
+        string? password = null,
+        int? expiresIn = null,
+        CancellationToken ct = default
+    ) =>
+        SendAsync<ShareLinkInfo>(
+            new(
+                Post,
+                "/api/v1/share-links",
+                new
+                {
+                    channelId,
+                    name,
+                    password,
+                    expiresIn,
+                }
+            ),
+            ct
+        );
 
     public Task<IReadOnlyList<ShareLinkInfo>> ListChannelShareLinksAsync(string channelId, CancellationToken ct = default) =>
         ListAsync<ShareLinkInfo>(new(Get, WithQuery("/api/v1/share-links", new { channelId })), "share_links", ct);

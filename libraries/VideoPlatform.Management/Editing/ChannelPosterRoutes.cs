@@ -72,7 +72,8 @@ internal static class ChannelPosterRoutes
     }
 
     private static async Task<IResult> DeleteAsync(string channelId, Caller caller, ChannelStore channels, CancellationToken ct) =>
-        await channels.FindManagedAsync(channelId, Caller.PrincipalOf(caller), ct) is null || await channels.SetPosterAsync(channelId, null, ct) is null
+        await channels.FindManagedAsync(channelId, Caller.PrincipalOf(caller), ct) is null
+        || await channels.SetPosterAsync(channelId, null, ct) is null
             ? Problems.UnknownChannel.ToResult()
             : Results.NoContent();
 }

@@ -69,7 +69,12 @@ internal sealed partial class PosterMaker(
         );
         var segment = rendition.Segments.LastOrDefault(each => each.Start <= seconds * rendition.Timescale, rendition.Segments[0]);
         return await ReadAsync([rendition.Init, segment.Object], ct) is { } track
-            ? await MakeAsync(isUpload: false, () => encoder.FromFrameAsync(track, seconds, ct), jpeg => StoreAsync(videoId, new(catalogue.Version, seconds), jpeg, ct), ct)
+            ? await MakeAsync(
+                isUpload: false,
+                () => encoder.FromFrameAsync(track, seconds, ct),
+                jpeg => StoreAsync(videoId, new(catalogue.Version, seconds), jpeg, ct),
+                ct
+            )
             : Problems.Unavailable.ToResult();
     }
 
@@ -96,7 +101,12 @@ internal sealed partial class PosterMaker(
         return joined.ToArray();
     }
 
-    private async Task<ProblemResult?> MakeAsync(bool isUpload, Func<Task<byte[]>> encode, Func<byte[], Task<ProblemResult?>> store, CancellationToken ct)
+    private async Task<ProblemResult?> MakeAsync(
+        bool isUpload,
+        Func<Task<byte[]>> encode,
+        Func<byte[], Task<ProblemResult?>> store,
+        CancellationToken ct
+    )
     {
         byte[] jpeg;
         await _decoding.WaitAsync(ct);

@@ -47,7 +47,12 @@ public sealed record SharedChannelBody(string Id, string Title, string Token, IR
 
 /// <summary>What a share link opens: a playlist, a video or a channel.</summary>
 /// <param name="TokensExpireAt">When the playback tokens in the addresses expire. Repeat the request for new ones.</param>
-public sealed record SharedBody(PublicPlaylistBody? Playlist, PublicVideoBody? Video, SharedChannelBody? Channel, DateTimeOffset TokensExpireAt);
+public sealed record SharedBody(
+    PublicPlaylistBody? Playlist,
+    PublicVideoBody? Video,
+    SharedChannelBody? Channel,
+    DateTimeOffset TokensExpireAt
+);
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,

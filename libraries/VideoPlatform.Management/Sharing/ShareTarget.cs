@@ -15,7 +15,12 @@ internal sealed record ShareTarget(string? PlaylistId, string? VideoId, string? 
         : Problems.UnknownChannel;
 
     /// <returns><see langword="null"/> if it does not exist, or the caller may not share it.</returns>
-    public async Task<(string Id, Guid OwnerId)?> FindAsync(OwnPlaylists own, VideoStore videos, ChannelStore channels, CancellationToken ct) =>
+    public async Task<(string Id, Guid OwnerId)?> FindAsync(
+        OwnPlaylists own,
+        VideoStore videos,
+        ChannelStore channels,
+        CancellationToken ct
+    ) =>
         await own.FindAsync(PlaylistId ?? "", ct) is { } playlist ? ($"{playlist.Id}", playlist.OwnerId)
         : await VideoRoutes.FindAsync(VideoId ?? "", own.Caller, videos, ct) is { OwnerId: { } ownerId } video ? ($"{video.Id}", ownerId)
         : await channels.FindManagedAsync(ChannelId, Caller.PrincipalOf(own.Caller), ct) is { } channel ? (channel.Id, channel.OwnerId)

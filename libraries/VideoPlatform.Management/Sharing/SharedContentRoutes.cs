@@ -72,7 +72,10 @@ internal static class SharedContentRoutes
             return Problems.UnknownShareLink.ToResult();
         }
 
-        var videos = channel is not null ? await channels.RecordingsAsync(channel, ct) : playlist is null ? [video!] : await channels.PublishedAsync(await playlists.VideosAsync(playlist, ct), ct);
+        var videos =
+            channel is not null ? await channels.RecordingsAsync(channel, ct)
+            : playlist is null ? [video!]
+            : await channels.PublishedAsync(await playlists.VideosAsync(playlist, ct), ct);
         var expires = Math.Min((time.GetUtcNow() + _tokenLife).ToUnixTimeSeconds(), link.ExpiresAt.ToUnixTimeSeconds());
         using var key = await keys.SigningKeyOfAsync(link, ct);
         var queries = videos
@@ -89,7 +92,14 @@ internal static class SharedContentRoutes
                     PublicPlaylistRoutes.Watchable(videos, queries, request)
                 ),
             video is null ? null : PublicVideoBody.Of(VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, ""))),
-            channel is null ? null : new(channel.Id, channel.Settings.Title, PlaybackToken.Sign(new(channel.Id, expires), link.Id, key), PublicPlaylistRoutes.Watchable(videos, queries, request)),
+            channel is null
+                ? null
+                : new(
+                    channel.Id,
+                    channel.Settings.Title,
+                    PlaybackToken.Sign(new(channel.Id, expires), link.Id, key),
+                    PublicPlaylistRoutes.Watchable(videos, queries, request)
+                ),
             DateTimeOffset.FromUnixTimeSeconds(expires)
         );
         request.HttpContext.Response.Headers.CacheControl = "private, no-store";

@@ -148,7 +148,11 @@ public sealed record VideoBody(
             Version = video is { Served: not null, Version: > 1 } ? video.Version : null,
             CustomPoster = video.Poster is null ? null : true,
             Renditions = video.Served?.Renditions,
-            Warnings = [.. video.RecordingLosses.Select(loss => new MediaWarning("recording_incomplete", loss)), .. video.Served is null ? [] : source?.Warnings ?? []],
+            Warnings =
+            [
+                .. video.RecordingLosses.Select(loss => new MediaWarning("recording_incomplete", loss)),
+                .. video.Served is null ? [] : source?.Warnings ?? [],
+            ],
             Playback = addresses.Playback,
             Playable = video.IsPlayable ? VideoAddresses.Early(video.Id, request, query) : null,
             Seekable = video.IsSeekable ? VideoAddresses.Seekable(video.Id, request, query) : null,

@@ -63,7 +63,11 @@ internal sealed class InputProbe(FfmpegRunner ffmpeg, TimeProvider time)
         {
             return await new SourceProbe(ffmpeg, _limits, folder, niceness: 0).ProbeAsync(path, format, ct);
         }
-        catch (MediaFailureException failure) when (ThrowsIfUnsure ? failure.Failure.Category is FailureCategory.Media : failure.Failure.Category is not (FailureCategory.Storage or FailureCategory.Timeout))
+        catch (MediaFailureException failure)
+            when (ThrowsIfUnsure
+                    ? failure.Failure.Category is FailureCategory.Media
+                    : failure.Failure.Category is not (FailureCategory.Storage or FailureCategory.Timeout)
+            )
         {
             return null;
         }

@@ -10,8 +10,8 @@ namespace VideoPlatform.Media.Live;
 internal sealed record RecordedPart(string Path, bool IsMute, double Seconds = 0, double SkippedSeconds = 0);
 
 /// <summary>
-/// Turns an unbroken run of a push's FLV tags into transport streams, with the same repairs that viewers got. Another part begins after a change
-/// of a codec, and after input that is refused.
+/// Turns an unbroken run of a push's FLV tags into transport streams, with the same repairs that viewers got. Another part begins after
+/// a change of a codec, and after input that is refused.
 /// </summary>
 /// <param name="prefix">The beginning of the parts' paths.</param>
 internal sealed class PushRemuxer(string prefix) : IDisposable
@@ -110,7 +110,13 @@ internal sealed class PushRemuxer(string prefix) : IDisposable
             }
             else if (output is TrackFrame { IsAgain: false } frame && _open is var (file, muxer, start))
             {
-                muxer.Write(frame.IsPicture, Math.Max(0, frame.Decode - start), Math.Max(0, frame.Presentation - start), frame.IsKey, frame.Data);
+                muxer.Write(
+                    frame.IsPicture,
+                    Math.Max(0, frame.Decode - start),
+                    Math.Max(0, frame.Presentation - start),
+                    frame.IsKey,
+                    frame.Data
+                );
                 var packets = muxer.Take();
                 file.Write(packets);
                 _allowedBytes -= packets.Length;

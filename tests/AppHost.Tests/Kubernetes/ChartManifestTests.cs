@@ -28,7 +28,9 @@ public sealed class ChartManifestTests
     [Fact]
     public async Task The_chart_runs_the_containers_of_the_manifest_with_their_images_variables_ports_and_volumes()
     {
-        var chart = await RenderedChart.RenderAsync("--set chunkStore.enabled=true,mediamtx.host=push.example.com,services.ingest.volume.size=20Gi");
+        var chart = await RenderedChart.RenderAsync(
+            "--set chunkStore.enabled=true,mediamtx.host=push.example.com,services.ingest.volume.size=20Gi"
+        );
         var compose = RenderedChart.Parse(new ComposeFile(_manifest).Render())!["services"]!.AsObject(); // it names the built images
         var components = compose.ToLookup(service => Replace(service.Key, @"-\d$", ""), service => service.Key, StringComparer.Ordinal);
         Assert.Equivalent(components.Select(names => names.Key).Append("preflight"), chart.Pods.Keys, strict: true);

@@ -16,7 +16,9 @@ public sealed class SharedChannelTests(Platform platform)
         await owner.Page.GetByLabel("Time zone for titles").FillAsync("America/Chicago");
         await owner.PressAsync("Save");
         await owner.Page.GetByText("Saved.").First.WaitForAsync();
-        await owner.Page.GetByLabel("Upload an image").SetInputFilesAsync(await Sources.ClipAsync("poster", "png", Sources.Picture("1", 1), "", "-update 1"));
+        await owner
+            .Page.GetByLabel("Upload an image")
+            .SetInputFilesAsync(await Sources.ClipAsync("poster", "png", Sources.Picture("1", 1), "", "-update 1"));
         await owner.Page.WaitForFunctionAsync("() => document.querySelector('.channel-poster img')?.naturalWidth > 0");
         await owner.Page.GetByLabel("Password (optional)").FillAsync("green leaves");
         await owner.PressAsync("Create a share link");
@@ -27,13 +29,21 @@ public sealed class SharedChannelTests(Platform platform)
         await member.Page.GetByLabel("Password").FillAsync("green leaves");
         await member.PressAsync("Open");
         await member.Page.WaitForFunctionAsync("() => document.querySelector('.backdrop')?.naturalWidth > 0");
+        await KeepAsync(owner, "channel-owner");
+        await KeepAsync(member, "channel-off-air");
         await BroadcastAsync("video.muted", () => member.Page.Keyboard.PressAsync("m"));
         await member.Page.Locator("[data-refresh=recordings]").GetByText("Choir, 2").WaitForAsync();
         await BroadcastAsync("!video.muted", () => Task.CompletedTask);
 
+        await KeepAsync(member, "channel-recordings");
         await owner.PressAsync("Revoke");
         await owner.ConfirmAsync();
         await member.Page.GetByText("This stream is unavailable").WaitForAsync();
+
+        static Task KeepAsync(Visitor visitor, string name) =>
+            Environment.GetEnvironmentVariable(Repository.ResultsVariable) is { } results
+                ? visitor.Page.ScreenshotAsync(new() { Path = Path.Combine(results, $"{name}.png"), FullPage = true })
+                : Task.CompletedTask;
 
         async Task BroadcastAsync(string sound, Func<Task> meanwhile)
         {

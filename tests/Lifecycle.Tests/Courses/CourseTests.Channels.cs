@@ -42,7 +42,10 @@ public sealed partial class CourseTests
         var channel = await ChannelAsync();
         var png = await File.ReadAllBytesAsync(await Sources.ClipAsync("poster", "png", Sources.Picture("1", 1), "", "-update 1"), Ct);
         var token = At(await OpenAsync((await ShareAsync(new { channel_id = channel })).Secret), "channel.token");
-        Assert.Equal((404, 415, 204), (await PutAsync(_member.Http, png), await PutAsync(_owner.Http, [1, 2]), await PutAsync(_owner.Http, png)));
+        Assert.Equal(
+            (404, 415, 204),
+            (await PutAsync(_member.Http, png), await PutAsync(_owner.Http, [1, 2]), await PutAsync(_owner.Http, png))
+        );
 
         await SendAsync(_stranger, $"GET public/channels/{channel}/poster", 404);
         using var shown = await _stranger.Http.GetAsync($"/api/v1/public/channels/{channel}/poster?token={token}", Ct);

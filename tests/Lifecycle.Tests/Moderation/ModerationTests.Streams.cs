@@ -77,7 +77,11 @@ public sealed partial class ModerationTests
         await _store.ExecuteAsync("update live_sessions set lease_token = 1");
         var settings = _store.SettingsOf("processing_worker").ToDictionary(StringComparer.Ordinal);
         await using var worker = NpgsqlDataSource.Create(settings["ConnectionStrings:videodb"]);
-        LiveRecordings recordings = new(new(worker, new(), new()), new(Options.Create(new StreamOptions())), Options.Create(new VideoOptions()));
+        LiveRecordings recordings = new(
+            new(worker, new(), new()),
+            new(Options.Create(new StreamOptions())),
+            Options.Create(new VideoOptions())
+        );
         Assert.True(await recordings.FinishAsync(new(id, LiveSessionState.Recording, 1, 1, 1, true, [], video, null), 700, [], Ct));
     }
 }

@@ -88,13 +88,16 @@ public sealed class AudienceTests(LiveStack stack) : IClassFixture<LiveStack>
     public async Task A_channel_shows_its_previous_recording_until_the_owner_publishes_the_last_one()
     {
         var (channel, _) = await ChannelAsync("unlisted");
+        const string Complete = "update streams set status = 'COMPLETE' where id = $1";
         var previous = await BroadcastAsync(channel);
+        await stack.Store.ExecuteAsync(Complete, previous.Id);
         await previous.EndAsync();
         await previous.RecordAsync("READY");
         var last = await BroadcastAsync(channel);
         await stack.Store.ExecuteAsync("update streams set has_private_recording = true where id = $1", last.Id);
         await UntilAsync($"/stream/{channel}/status", $"{last.Path}/manifest");
 
+        await stack.Store.ExecuteAsync(Complete, last.Id);
         await last.EndAsync();
         Assert.Equal(HttpStatusCode.NotFound, await stack.Replica.StatusAsync($"{last.Path}/manifest"));
         await UntilAsync($"/stream/{channel}/status", $"{previous.VideoId}");

@@ -11,15 +11,19 @@ public sealed class ReplayTests(LiveStack stack) : IClassFixture<LiveStack>
     [InlineData("update videos set source_key = 'replacement' where id = $1")]
     [InlineData(
         """
-        with served as (update videos set version = 2 where id = $1)
-        insert into video_versions (video_id, version, catalogue, conformance, media, range_start) values ($1, 2, '{}', '{}', '{}', 4)
-        """
+            with served as (update videos set version = 2 where id = $1)
+            insert into video_versions (video_id, version, catalogue, conformance, media, range_start) values ($1, 2, '{}', '{}', '{}', 4)
+            """
     )]
     public async Task The_replay_is_whole_from_the_end_until_its_recording_is_hidden_or_cut(string change)
     {
         var broadcast = await stack.BeginAsync();
         await broadcast.ConnectAsync();
-        await broadcast.AddAsync(15);
+        for (var i = 0; i < 15; i++)
+        {
+            await broadcast.AddAsync(2);
+        }
+
         var (replay, first) = ($"{broadcast.Path}/manifest/replay-480p", $"{broadcast.Path}/segment/v1-480p-00001.m4s");
         Assert.Equal(HttpStatusCode.NotFound, await stack.Replica.StatusAsync(replay));
 

@@ -115,7 +115,9 @@ internal sealed class Ingest : IAsyncDisposable
     public string ListenRtmp(string source)
     {
         var url = $"rtmp://127.0.0.1:{FreePorts.Tcp()}/live/file";
-        _broadcasters.Add(Process.Start("ffmpeg", ["-nostdin", "-v", "fatal", "-i", source, .. $"-c copy -f flv -listen 1 {url}".Split(' ')]));
+        _broadcasters.Add(
+            Process.Start("ffmpeg", ["-nostdin", "-v", "fatal", "-i", source, .. $"-c copy -f flv -listen 1 {url}".Split(' ')])
+        );
         return url;
     }
 

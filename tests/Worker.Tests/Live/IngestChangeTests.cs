@@ -24,7 +24,11 @@ public sealed class IngestChangeTests(Servers servers) : LiveTest(servers)
         {
             // Like a killed ingest, this one reports no departure.
             await using var next = await Live.Ingest.StartAsync();
-            await Poll.UntilAsync(() => presence.TryAddPublisherAsync(id, $"127.0.0.1:{next.Port}", isSpooled: false, Ct), Patience, "the change");
+            await Poll.UntilAsync(
+                () => presence.TryAddPublisherAsync(id, $"127.0.0.1:{next.Port}", isSpooled: false, Ct),
+                Patience,
+                "the change"
+            );
             await next.UntilPlayedAsync(Patience);
             next.Push(id, source);
             await Store.UntilSegmentsAsync(id, generation, 1, Patience);

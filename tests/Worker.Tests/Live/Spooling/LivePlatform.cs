@@ -62,7 +62,10 @@ internal sealed class LivePlatform(TestStore store) : IAsyncDisposable
 
     public WorkerProcess StartWorker(params (string, string)[] settings)
     {
-        var worker = WorkerProcess.Start(store, [IngestUrl, ("Streams:PlaySecret", LiveHost.PlaySecret), ("Worker:Slots", "2"), .. settings]);
+        var worker = WorkerProcess.Start(
+            store,
+            [IngestUrl, ("Streams:PlaySecret", LiveHost.PlaySecret), ("Worker:Slots", "2"), .. settings]
+        );
         _processes.Add(worker);
         return worker;
     }
@@ -76,7 +79,8 @@ internal sealed class LivePlatform(TestStore store) : IAsyncDisposable
     }
 
     /// <summary>Waits for a stream's recording, and returns the numbers of its frames.</summary>
-    public async Task<List<int>> FramesAsync(string streamId) => await NumberedFrames.InAsync(await store.RecordingAsync(streamId, Patience));
+    public async Task<List<int>> FramesAsync(string streamId) =>
+        await NumberedFrames.InAsync(await store.RecordingAsync(streamId, Patience));
 
     public Task<List<string>> LossesAsync() => store.QueryAsync("select unnest(recording_losses) from videos", row => row.GetString(0));
 

@@ -37,12 +37,16 @@ internal sealed class NumberedFrames(List<FlvTag> clip, int seconds)
         {
             var isFrame = tag is { Type: FlvTag.Picture, Body: [_, 1, ..] };
             var number = UnitOf([6, 5, 24, .. Encoding.ASCII.GetBytes($"{Mark}{Sent:D8}"), 0x80]);
-            yield return (isRealTime ? tag.Milliseconds : 0, isFrame ? tag with { Body = [.. tag.Body[..5], .. number, .. tag.Body[5..], .. _filler] } : tag);
+            yield return (
+                isRealTime ? tag.Milliseconds : 0,
+                isFrame ? tag with { Body = [.. tag.Body[..5], .. number, .. tag.Body[5..], .. _filler] } : tag
+            );
             Sent += isFrame ? 1 : 0;
         }
     }
 
-    public Task UntilSentAsync(int second) => Poll.UntilAsync(() => Sent >= second * PerSecond, Timely.Within(60 + second), $"second {second}");
+    public Task UntilSentAsync(int second) =>
+        Poll.UntilAsync(() => Sent >= second * PerSecond, Timely.Within(60 + second), $"second {second}");
 
     private static byte[] UnitOf(byte[] content)
     {

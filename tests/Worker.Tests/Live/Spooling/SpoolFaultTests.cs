@@ -61,7 +61,10 @@ public sealed class SpoolFaultTests(Servers servers)
         {
             var recording = await live.Store.RecordingAsync(await channel.BroadcastAsync(), LivePlatform.Patience);
             var packets = await Tool.ProbeAsync(recording, "v", "packet=pts");
-            Assert.Equal(timed.Count(each => each.Tag is { Type: FlvTag.Picture, Body: [_, 1, ..] }), packets.Count(line => line.Length > 0));
+            Assert.Equal(
+                timed.Count(each => each.Tag is { Type: FlvTag.Picture, Body: [_, 1, ..] }),
+                packets.Count(line => line.Length > 0)
+            );
             Assert.Equal(30, await LiveFiles.SecondsAsync(recording), 0.3);
         }
 

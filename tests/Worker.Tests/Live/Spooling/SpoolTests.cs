@@ -69,7 +69,11 @@ public sealed class SpoolTests(Servers servers)
         await channel.UntilAsync("The broadcast is not being recorded");
         var id = await channel.BroadcastAsync();
         var listed = (await live.Store.SegmentsAsync(id))[^1].Sequence;
-        await Poll.UntilAsync(async () => (await live.Store.SegmentsAsync(id))[^1].Sequence > listed + 1, LivePlatform.Patience, "segments");
+        await Poll.UntilAsync(
+            async () => (await live.Store.SegmentsAsync(id))[^1].Sequence > listed + 1,
+            LivePlatform.Patience,
+            "segments"
+        );
         live.Storage.Mend();
         Assert.True(await pushing);
 
@@ -161,7 +165,10 @@ public sealed class SpoolTests(Servers servers)
         await using var live = await LivePlatform.StartAsync(servers, ("Streams:MaxWaiting", "1"));
         await live.StartIngestAsync();
         var (channel, other) = (await live.ChannelAsync(EndsOnRequest), await live.ChannelAsync());
-        var (avc, hevc) = (await FlvFiles.ReadAsync(await LiveSources.PushAsync("25", 5)), await FlvFiles.ReadAsync(await LiveSources.HevcAsync(3)));
+        var (avc, hevc) = (
+            await FlvFiles.ReadAsync(await LiveSources.PushAsync("25", 5)),
+            await FlvFiles.ReadAsync(await LiveSources.HevcAsync(3))
+        );
         foreach (var tags in (IEnumerable<FlvTag>[])[avc.Where(tag => tag.Type == FlvTag.Sound), avc.Concat(hevc.Later(5040))])
         {
             Assert.True(await Ingest.PushToAsync(channel.PushUrl, tags.Select(tag => (0u, tag))));
@@ -203,5 +210,9 @@ public sealed class SpoolTests(Servers servers)
 
     /// <summary>Waits until there are pushes, and all meet the condition.</summary>
     private static Task UntilAsync(LivePlatform live, string condition) =>
-        Poll.UntilAsync(() => live.Store.ScalarAsync<bool>($"select bool_and({condition}) is true from live_pushes"), LivePlatform.Patience, condition);
+        Poll.UntilAsync(
+            () => live.Store.ScalarAsync<bool>($"select bool_and({condition}) is true from live_pushes"),
+            LivePlatform.Patience,
+            condition
+        );
 }
