@@ -18,10 +18,10 @@ public sealed class ReplayTests(LiveStack stack) : IClassFixture<LiveStack>
     public async Task The_replay_is_whole_from_the_end_until_its_recording_is_hidden_or_cut(string change)
     {
         var broadcast = await stack.BeginAsync();
-        await broadcast.ConnectAsync();
+        await broadcast.ConnectAsync(away: 0, "480p", "audio");
         for (var i = 0; i < 15; i++)
         {
-            await broadcast.AddAsync(2);
+            await broadcast.AddAsync([new Encoded("480p", [1]), new Encoded("audio", [2])]);
         }
 
         var (replay, first) = ($"{broadcast.Path}/manifest/replay-480p", $"{broadcast.Path}/segment/v1-480p-00001.m4s");
