@@ -31,6 +31,10 @@ internal sealed class InputConnection(Broadcast broadcast, InputFeed feed, Input
                 _isHeld = true;
                 await recorder.WriteAsync(recorded, feed.IsMute, ending);
                 _isHeld = false;
+                if (_gauge.IsTooFast)
+                {
+                    await Task.Delay(Timeout.InfiniteTimeSpan, time, ending); // until the watcher's next check, it could fill every buffer
+                }
             }
         }
         catch (OperationCanceledException)
