@@ -83,6 +83,7 @@ public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
         var first = Ingest.Push(id, await LiveSources.PushAsync("25", 7));
         await Store.ReadyAsync(id, Patience);
         await first.WaitForExitAsync(Ct);
+        await Ingest.UntilPlayedAsync(Patience, times: 2);
         var second = Ingest.Push(id, await LiveSources.PushAsync("50", 8));
         await second.WaitForExitAsync(Ct);
         await Store.UntilStatusAsync(id, "COMPLETE", Patience);
