@@ -30,6 +30,7 @@ internal static class LivePresentation
         {
             Query = stream.Resource.EntitlementQuery,
             Prefix = isReplay ? ReplayPrefix : "",
+            IsReplay = isReplay,
             Edge = edge,
         };
 

@@ -31,8 +31,8 @@ internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, Live
     /// <summary><see langword="null"/> unless the stream has low latency.</summary>
     public LiveEdge? Edge => _presentation.Value.Edge;
 
-    /// <summary>Whether the broadcast is over, and longer than the window.</summary>
-    public bool HasReplay => stream.HasEnded && timeline.Window.Span is [{ Sequence: > 0 }, ..];
+    /// <summary>Whether the broadcast is over, and longer than the window. Its worker can still be adding the last segments.</summary>
+    public bool HasReplay => (stream.HasEnded || StreamLifecycle.IsOver(stream.Status)) && timeline.Window.Span is [{ Sequence: > 0 }, ..];
 
     /// <summary>Why there is no playlist, or <see langword="null"/> if there is one.</summary>
     public ProblemResult? NotReady { get; } =

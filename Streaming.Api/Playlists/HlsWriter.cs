@@ -137,6 +137,7 @@ public static class HlsWriter
         var left = first.Period - (first.FollowsDiscontinuity ? 1 : 0);
         var position = $"#EXT-X-TARGETDURATION:{presentation.TargetSeconds}\n#EXT-X-MEDIA-SEQUENCE:{first.Id.Index}\n";
         position += presentation.Kind == PresentationKind.Live ? $"#EXT-X-DISCONTINUITY-SEQUENCE:{left}\n" : "";
+        position += presentation.IsReplay ? "#EXT-X-START:TIME-OFFSET=0\n" : "";
         return presentation.Kind switch
         {
             // The shortest hold-back that is allowed.

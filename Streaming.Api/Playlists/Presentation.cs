@@ -33,6 +33,9 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
     /// <summary>The rendition that players should start with, if it is not the usual one.</summary>
     public string? FirstVariant { get; init; }
 
+    /// <summary>Whether a broadcast is played from its beginning, even while its last segments are missing.</summary>
+    public bool IsReplay { get; init; }
+
     /// <summary>Set for Low-Latency HLS.</summary>
     public LiveEdge? Edge { get; init; }
 

@@ -27,6 +27,8 @@ public sealed class ReplayTests(LiveStack stack) : IClassFixture<LiveStack>
         var (replay, first) = ($"{broadcast.Path}/manifest/replay-480p", $"{broadcast.Path}/segment/v1-480p-00001.m4s");
         Assert.Equal(HttpStatusCode.NotFound, await stack.Replica.StatusAsync(replay));
 
+        await stack.Store.ExecuteAsync("update streams set status = 'COMPLETE' where id = $1", broadcast.Id);
+        Assert.Contains("manifest/replay-480p", await TextAsync($"{broadcast.Path}/manifest"), StringComparison.Ordinal);
         await broadcast.EndAsync();
         Assert.Contains("manifest/replay-audio", await TextAsync($"{broadcast.Path}/manifest"), StringComparison.Ordinal);
         Assert.Equal(15, (await TextAsync(replay)).AsSpan().Count("#EXTINF"));
