@@ -21,13 +21,15 @@ public sealed class RealEncoders(Platform platform)
             await AssertPassedThroughAsync(stream);
 
             network.Change();
-            await Poll.UntilAsync(() => network.BytesSinceChange > 1_000_000, Timely.Within(30), "media after the change");
+            await Poll.UntilAsync(() => network.BytesSinceChange > 2_000_000, Timely.Within(30), "media after the change");
             Assert.Equal(2, network.Connections); // its first attempt was admitted
             await AssertPassedThroughAsync(stream);
         }
 
         var recording = await HlsVideo.OpenAsync(await stream.RecordedAsync());
         Assert.All(recording.Video, track => Assert.InRange(track.Seconds, 15, 120));
+        var video = await owner.GetAsync($"/api/v1/videos/{(await stream.GetAsync()).GetProperty("videoId")}");
+        Assert.DoesNotContain("recording_incomplete", $"{video}", StringComparison.Ordinal);
     }
 
     [Theory]
