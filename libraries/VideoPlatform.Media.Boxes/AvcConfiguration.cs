@@ -1,5 +1,3 @@
-using System.Buffers.Binary;
-
 namespace VideoPlatform.Media.Boxes;
 
 /// <summary>Describes how the samples of an H.264 track are read (ISO/IEC 14496-15, AVCDecoderConfigurationRecord).</summary>
@@ -10,24 +8,10 @@ internal readonly record struct AvcConfiguration(int LengthBytes, ReadOnlyMemory
     private const int IdrSlice = 5;
 
     /// <exception cref="InvalidDataException">The track is not H.264, or does not have exactly one parameter set of each kind.</exception>
-    public static AvcConfiguration Parse(TrackInit init)
-    {
-        var entries = Box.Enumerate(Box.Find(init.Content, "moov/trak/mdia/minf/stbl/stsd").Body[8..]).ToList();
-        if (entries is not [{ Type: "avc1" } entry])
-        {
-            throw new InvalidDataException("The track must have exactly one sample entry, of type avc1.");
-        }
-        var avcC = Box.Find(entry.Body[TrackInit.VisualEntryHeader..], "avcC").Body.Span;
-        if (avcC.Length < 8 || (avcC[5] & 31) != 1)
-        {
-            throw new InvalidDataException("The track must have exactly one sequence parameter set.");
-        }
-        var pictureSets = 8 + BinaryPrimitives.ReadUInt16BigEndian(avcC[6..]);
-        var rest = avcC[Math.Min(avcC.Length, pictureSets + 1)..];
-        return rest.Length > 2 && avcC[pictureSets] == 1 && NalUnits.TryTake(ref rest, 2, out var pictureSet)
-            ? new((avcC[4] & 3) + 1, avcC[8..pictureSets].ToArray(), pictureSet.ToArray())
+    public static AvcConfiguration Parse(TrackInit init) =>
+        AvcParameterSets.Of(init) is { Pictures: [var pictureSet] } sets
+            ? new(sets.LengthBytes, sets.Sequence, pictureSet)
             : throw new InvalidDataException("The track must have exactly one picture parameter set.");
-    }
 
     /// <summary>Leaves out everything but the slices: SEI can hold a camera's position, serial number and clock.</summary>
     /// <exception cref="InvalidDataException">The sample is malformed, or changes the parameter sets.</exception>

@@ -8,6 +8,8 @@ internal ref struct BitReader(ReadOnlySpan<byte> bytes)
     private readonly ReadOnlySpan<byte> _bytes = bytes;
     private int _at;
 
+    public readonly int Position => _at;
+
     public int Read(int count)
     {
         var value = 0;

@@ -56,6 +56,13 @@ internal sealed class FragmentReader(Stream stream, bool isLive = false)
         return null;
     }
 
+    /// <summary>Returns the samples of a segment of <see cref="SegmentWriter"/>, without copying them.</summary>
+    public static List<Sample> SamplesOf(ReadOnlyMemory<byte> segment)
+    {
+        var length = Box.Find(segment, "moof").Length;
+        return Samples(segment[..length], segment[length..]);
+    }
+
     /// <summary>The samples of one moof and its mdat, both with their headers.</summary>
     private static List<Sample> Samples(ReadOnlyMemory<byte> moof, ReadOnlyMemory<byte> mdat) =>
         Entries(moof)

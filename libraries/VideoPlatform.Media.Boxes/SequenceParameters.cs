@@ -11,30 +11,49 @@ internal sealed record SequenceParameters(int Level, int CodedWidth, int CodedHe
     private const int Main = 77;
     private const int High = 100;
 
+    public int Id { get; private init; }
+
+    public int FrameNumberBits { get; private init; }
+
+    /// <summary>The size of the picture order count in a slice's header, or 0 if that has none.</summary>
+    public int OrderBits { get; private init; }
+
+    /// <summary>Whether it has nothing that would change the frames of <see cref="AvcSplicer"/>.</summary>
+    public bool AllowsSplice { get; private init; }
+
     /// <param name="unit">The NAL unit with its header.</param>
     /// <exception cref="InvalidDataException">It is malformed, or not progressive 8-bit 4:2:0 in Baseline, Main or High.</exception>
     public static SequenceParameters Parse(ReadOnlySpan<byte> unit)
     {
-        BitReader bits = new(Unescape(unit));
+        BitReader bits = new(NalUnits.Unescape(unit));
         var (_, profile, _, level) = (bits.Read(8), bits.Read(8), bits.Read(8), bits.Read(8));
         Ensure(profile is Baseline or Main or High);
-        bits.ReadGolomb(); // seq_parameter_set_id
+        var (id, hasScalingLists) = (bits.ReadGolomb(), false);
         if (profile == High)
         {
             var (chroma, lumaDepth, chromaDepth, lossless) = (bits.ReadGolomb(), bits.ReadGolomb(), bits.ReadGolomb(), bits.Read(1));
             Ensure((chroma, lumaDepth, chromaDepth, lossless) is (1, 0, 0, 0));
-            SkipScalingLists(ref bits);
+            hasScalingLists = SkipScalingLists(ref bits);
         }
-        bits.ReadGolomb(); // log2_max_frame_num_minus4
-        SkipFrameOrder(ref bits);
-        bits.ReadGolomb(); // max_num_ref_frames
+        var frameNumberBits = bits.ReadGolomb() + 4;
+        var orderBits = ReadOrderBits(ref bits);
+        var references = bits.ReadGolomb();
         bits.Read(1); // gaps_in_frame_num_value_allowed_flag
         var (columns, rows) = (bits.ReadGolomb() + 1, bits.ReadGolomb() + 1);
         Ensure(bits.Read(1) == 1); // frame_mbs_only_flag
-        return new(level, columns * MacroblockSize, rows * MacroblockSize);
+        bits.Read(1); // direct_8x8_inference_flag
+        var (left, _, top) = bits.Read(1) == 1 ? (bits.ReadGolomb(), bits.ReadGolomb(), bits.ReadGolomb()) : default;
+        return new(level, columns * MacroblockSize, rows * MacroblockSize)
+        {
+            Id = id,
+            FrameNumberBits = frameNumberBits,
+            OrderBits = orderBits ?? 0,
+            AllowsSplice = !hasScalingLists && references > 0 && left + top == 0 && frameNumberBits <= 16 && orderBits <= 16,
+        };
     }
 
-    private static void SkipScalingLists(ref BitReader bits)
+    /// <returns>Whether there are any.</returns>
+    private static bool SkipScalingLists(ref BitReader bits)
     {
         var lists = bits.Read(1) * 8;
         for (var list = 0; list < lists; list++)
@@ -45,33 +64,25 @@ internal sealed record SequenceParameters(int Level, int CodedWidth, int CodedHe
                 scale = (scale + (code % 2 == 0 ? -code / 2 : (code + 1) / 2)) & 255;
             }
         }
+
+        return lists > 0;
     }
 
-    private static void SkipFrameOrder(ref BitReader bits)
+    /// <returns><see langword="null"/> for the rare type 1, which derives the order from a cycle.</returns>
+    private static int? ReadOrderBits(ref BitReader bits)
     {
         var type = bits.ReadGolomb();
-        var codes = type == 0 ? 1 : 0;
-        if (type == 1)
+        if (type != 1)
         {
-            (_, _, _, codes) = (bits.Read(1), bits.ReadGolomb(), bits.ReadGolomb(), bits.ReadGolomb());
+            return type == 0 ? bits.ReadGolomb() + 4 : 0;
         }
-        for (; codes > 0; codes--)
+
+        for (var (_, _, _, codes) = (bits.Read(1), bits.ReadGolomb(), bits.ReadGolomb(), bits.ReadGolomb()); codes > 0; codes--)
         {
             bits.ReadGolomb();
         }
-    }
 
-    private static byte[] Unescape(ReadOnlySpan<byte> unit)
-    {
-        List<byte> bytes = [];
-        for (var i = 0; i < unit.Length; i++)
-        {
-            if (unit[..(i + 1)] is not [.., 0, 0, 3])
-            {
-                bytes.Add(unit[i]);
-            }
-        }
-        return [.. bytes];
+        return null;
     }
 
     private static void Ensure(bool holds)

@@ -30,23 +30,41 @@ internal sealed record TrackInit(ReadOnlyMemory<byte> Content, int Timescale, ui
         };
     }
 
-    /// <summary>Adds the edit list that ffmpeg and Shaka Packager write: one edit without an end, which skips the delay.</summary>
+    /// <summary>Sets the edit list that ffmpeg and Shaka Packager write: one edit without an end, which skips the delay.</summary>
     public TrackInit Delayed(int ticks)
     {
-        return ticks == 0 ? this : Parse(Rewrite(Content));
+        var edits = ticks == 0 ? [] : Box.Write("edts", Box.Write("elst", EditList(ticks)));
+        return ticks == Delay
+            ? this
+            : Replacing("edts", _ => []).Replacing("tkhd", box => [.. Box.Write(box.Type, box.Body.Span), .. edits]);
+    }
+
+    /// <summary>Returns the body of a box in the only video sample entry.</summary>
+    /// <exception cref="InvalidDataException">The track has other entries.</exception>
+    public ReadOnlyMemory<byte> CodecBox(string entryType, string type) =>
+        Box.Enumerate(Box.Find(Content, "moov/trak/mdia/minf/stbl/stsd").Body[8..]).ToList() is [var entry] && entry.Type == entryType
+            ? Box.Find(entry.Body[VisualEntryHeader..], type).Body
+            : throw new InvalidDataException($"The track must have exactly one sample entry, of type {entryType}.");
+
+    /// <param name="replace">Returns the boxes that take the place of one of this type.</param>
+    public TrackInit Replacing(string type, Func<Box, byte[]> replace)
+    {
+        return Parse(Rewrite(Content));
 
         byte[] Rewrite(ReadOnlyMemory<byte> boxes) =>
-            [
-                .. Box.Enumerate(boxes)
-                    .SelectMany(box =>
-                        box.Type switch
-                        {
-                            "moov" or "trak" => Box.Write(box.Type, Rewrite(box.Body)),
-                            "tkhd" => [.. Box.Write(box.Type, box.Body.Span), .. Box.Write("edts", Box.Write("elst", EditList(ticks)))],
-                            _ => Box.Write(box.Type, box.Body.Span),
-                        }
-                    ),
-            ];
+            [.. Box.Enumerate(boxes).SelectMany(box => box.Type == type ? replace(box) : Copy(box))];
+
+        byte[] Copy(Box box)
+        {
+            var fields = box.Type switch
+            {
+                "moov" or "trak" or "mdia" or "minf" or "stbl" => 0,
+                "stsd" => 8,
+                "avc1" => VisualEntryHeader,
+                _ => box.Body.Length,
+            };
+            return Box.Write(box.Type, [.. box.Body.Span[..fields], .. Rewrite(box.Body[fields..])]);
+        }
     }
 
     private static byte[] EditList(int delay) => Box.Fields(0, 1, 0, (uint)delay, 1 << 16);

@@ -45,7 +45,7 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
             PeakBandwidth = Peak(track),
             AverageBandwidth = Average(track),
             Init = stored(track.Init),
-            Segments = Segments(track),
+            Segments = Segments(track, stored),
             Width = planned.Width,
             Height = planned.Height,
             FrameRate = plan.Video!.FrameRate,
@@ -61,7 +61,7 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
             PeakBandwidth = Peak(track),
             AverageBandwidth = Average(track),
             Init = stored(track.Init),
-            Segments = Segments(track),
+            Segments = Segments(track, stored),
             Language = planned.Language,
             Label = planned.Label,
             Channels = planned.Channels,
@@ -69,7 +69,18 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
             Priming = planned.Priming,
         };
 
-    private IReadOnlyList<Segment> Segments(TrackPart track) =>
+    /// <summary>Gives a track of another version these segments.</summary>
+    internal static T WithSegments<T>(T old, TrackPart track, Func<MediaFile, StoredObject> stored)
+        where T : Track =>
+        old with
+        {
+            PeakBandwidth = Peak(track),
+            AverageBandwidth = Average(track),
+            Init = stored(track.Init),
+            Segments = Segments(track, stored),
+        };
+
+    private static IReadOnlyList<Segment> Segments(TrackPart track, Func<MediaFile, StoredObject> stored) =>
         [.. track.Segments.Select(part => new Segment(stored(part.File), part.Start, part.Duration, part.Samples, part.KeyFrameBytes))];
 
     /// <summary>Returns the length of the longest segment, rounded as players do it (RFC 8216, 4.3.3.1).</summary>

@@ -43,14 +43,7 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
             Check("durations", tracks, track => track.Segments.All(part => part.Duration > 0) ? null : "a segment has no duration"),
             Check("track-ends", tracks, TrackEnd),
             SameInit(chunks),
-            new(
-                "bandwidth",
-                catalogue.Tracks.All(track => track.PeakBandwidth >= track.AverageBandwidth && track.AverageBandwidth > 0),
-                string.Join(
-                    ", ",
-                    catalogue.Tracks.Select(track => $"{track.Name}: peak {track.PeakBandwidth}, average {track.AverageBandwidth} bit/s")
-                )
-            ),
+            Bandwidth(catalogue),
             new(
                 "no-upscaling",
                 catalogue.Video.All(rendition =>
@@ -65,6 +58,25 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
         }
         return new ConformanceReport(checks);
     }
+
+    /// <summary>Repeats the checks that new times and cuts can affect.</summary>
+    public static List<ConformanceCheck> OfRewritten(List<TrackPart> video, List<TrackPart> audio, Catalogue catalogue) =>
+        [
+            Check("segments-continue", [.. video, .. audio], Continues),
+            Check("sample-timing", video, Misfit),
+            Check("same-boundaries", video, track => SameBoundaries(track, video[0])),
+            Bandwidth(catalogue),
+        ];
+
+    private static ConformanceCheck Bandwidth(Catalogue catalogue) =>
+        new(
+            "bandwidth",
+            catalogue.Tracks.All(track => track.PeakBandwidth >= track.AverageBandwidth && track.AverageBandwidth > 0),
+            string.Join(
+                ", ",
+                catalogue.Tracks.Select(track => $"{track.Name}: peak {track.PeakBandwidth}, average {track.AverageBandwidth} bit/s")
+            )
+        );
 
     private static ConformanceCheck Check(string name, IReadOnlyList<TrackPart> tracks, Func<TrackPart, string?> fault)
     {
@@ -108,8 +120,10 @@ internal sealed class Conformance(MediaPlan plan, IReadOnlyList<ChunkResult> chu
     /// Checks that each frame lasts until the next one is shown, also across segments. A plan of an earlier release has no delay for that,
     /// and lost frames can need a longer one.
     /// </summary>
-    private string? Timing(TrackPart track) =>
-        track.Segments.MaxBy(part => part.Misfit) is { Misfit: > MaxMisfitTicks } worst && plan.Video!.Delay is not null && !IsDamaged
+    private string? Timing(TrackPart track) => plan.Video!.Delay is null || IsDamaged ? null : Misfit(track);
+
+    private static string? Misfit(TrackPart track) =>
+        track.Segments.MaxBy(part => part.Misfit) is { Misfit: > MaxMisfitTicks } worst
             ? $"a gap or overlap of {worst.Misfit} ticks in the segment at {Seconds(worst.Start)} s"
             : null;
 

@@ -8,7 +8,7 @@ public static class MediaFinalizer
     /// <summary>
     /// The poster is the first candidate with this share of the largest one's JPEG size: black frames compress to small files.
     /// </summary>
-    private const double PosterDetail = 0.6;
+    internal const double PosterDetail = 0.6;
 
     /// <param name="audio"><see langword="null"/> only if the plan needs no audio task.</param>
     /// <param name="stored">Returns where a file was stored. Called only for files in the catalogue.</param>

@@ -265,7 +265,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             Segments = SegmentPlanner.Plan(shown, origin, settings.SegmentSeconds, RepeatedFrames.TicksOf(rate), settings.SegmentStarts),
             EndTicks = end,
             Kept = settings.Trims ? new(kept.First, kept.Ticks[^1]) : null,
-            Storyboard = StoryboardPlanner.Plan(VideoPlan.SecondsOf(end), picture, settings),
+            Storyboard = StoryboardPlanner.Plan(VideoPlan.SecondsOf(end), picture.Width, picture.Height, settings),
         };
         return new TitlePlanner(source, (plan with { Video = video }).WithDelay(DecodeDelay.OfEncoded(video)), shown).Plan();
     }

@@ -78,31 +78,53 @@ internal static class AudioSegmenter
 
         async Task<TrackPart> WriteAsync(long end)
         {
-            var start = pending[0].Presentation;
-            var samples = (written == 0 ? Silence(track, start) : [])
-                .Concat(pending)
-                .Select(sample => sample with { Presentation = sample.Presentation + track.Priming })
-                .ToList();
-            long[] decode = [.. samples.Select(sample => sample.Presentation)];
-            var (content, _) = SegmentWriter.Write(init.TrackId, (uint)written + 1, samples, decode, end + track.Priming);
-            var segment = await MediaFile.WriteAsync(scratchDir, $"audio/{track.Name}/{written:D5}.m4s", content, "video/mp4", ct);
-            var part = new SegmentPart(segment, start, end - start, samples.Count, start, VideoSegmenter.MaxGap(pending, end), 0);
+            var silence = Silence(track.Channels, written == 0 ? track.Priming / AudioPart.FrameSamples : 0, pending[0].Presentation);
+            var part = await WriteSegmentAsync(
+                track.Name,
+                written,
+                init,
+                [.. silence, .. pending],
+                pending[0].Presentation,
+                end,
+                scratchDir,
+                ct
+            );
             written++;
             pending.Clear();
             return new TrackPart(track.Name, init.Codecs, init.Timescale, initFile, [part]);
         }
     }
 
-    /// <summary>
-    /// Returns the priming frames before a time. Each is an AAC block without any band (ISO/IEC 14496-3, 4.4.2): all zeros, but for the
-    /// type of its channel element and the end marker.
-    /// </summary>
-    private static IEnumerable<Sample> Silence(AudioTrackPlan track, long end)
+    /// <param name="init">With the track's priming as its delay.</param>
+    /// <param name="samples">With output times, which are negative for the priming.</param>
+    public static async Task<SegmentPart> WriteSegmentAsync(
+        string track,
+        int index,
+        TrackInit init,
+        List<Sample> samples,
+        long start,
+        long end,
+        string scratchDir,
+        CancellationToken ct
+    )
     {
-        byte[] block = track.Channels == 1 ? [0, 0, 0, 0b111] : [0b0010_0000, 0, 0, 0, 0, 0, 0b1110];
+        var primed = samples.ConvertAll(sample => sample with { Presentation = sample.Presentation + init.Delay });
+        long[] decode = [.. primed.Select(sample => sample.Presentation)];
+        var (content, _) = SegmentWriter.Write(init.TrackId, (uint)index + 1, primed, decode, end + init.Delay);
+        var segment = await MediaFile.WriteAsync(scratchDir, $"audio/{track}/{index:D5}.m4s", content, "video/mp4", ct);
+        return new(segment, start, end - start, samples.Count, start, VideoSegmenter.MaxGap(samples, end), 0);
+    }
+
+    /// <summary>
+    /// Returns silent frames before a time. Each is an AAC block without any band (ISO/IEC 14496-3, 4.4.2): all zeros, but for the type of
+    /// its channel element and the end marker.
+    /// </summary>
+    public static IEnumerable<Sample> Silence(int channels, int frames, long end)
+    {
+        byte[] block = channels == 1 ? [0, 0, 0, 0b111] : [0b0010_0000, 0, 0, 0, 0, 0, 0b1110];
         return Enumerable
-            .Range(0, track.Priming / AudioPart.FrameSamples)
-            .Select(i => new Sample(end - track.Priming + (i * AudioPart.FrameSamples), AudioPart.FrameSamples, IsSync: true, block));
+            .Range(-frames, frames)
+            .Select(i => new Sample(end + (i * AudioPart.FrameSamples), AudioPart.FrameSamples, IsSync: true, block));
     }
 
     /// <summary>Returns the cut at which each segment begins, in ticks.</summary>

@@ -63,8 +63,9 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
     public static string[] Jpeg(int quality) =>
         ["-c:v", "mjpeg", "-threads", "1", "-q:v", $"{quality}", .. FfmpegArguments.BitExact, "-f", "mjpeg"];
 
+    /// <param name="colours"><see langword="null"/> keeps those of the decoded frames.</param>
     /// <param name="stream">The rendition's index, if its output has several.</param>
-    public IEnumerable<string> Video(RenditionPlan rendition, double frameRate, OutputColours colours, int? stream = null)
+    public IEnumerable<string> Video(RenditionPlan rendition, double frameRate, OutputColours? colours, int? stream = null)
     {
         var groups =
             FollowsSource ? $"-bf 0 -g 9999 -force_key_frames source -fps_mode passthrough -enc_time_base 1/{VideoPlan.Timescale}"
@@ -73,7 +74,8 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
         var options =
             $"-pix_fmt {rendition.Encoding.PixelFormat} -c:v {rendition.Encoding.Codec} -threads {Threads} {groups}"
             + $" {CodecOptions(rendition, frameRate)}"
-            + $" -colorspace {colours.Matrix} -color_primaries {colours.Primaries} -color_trc {colours.Transfer} -color_range tv";
+            + (colours is null ? "" : $" -colorspace {colours.Matrix} -color_primaries {colours.Primaries} -color_trc {colours.Transfer}")
+            + " -color_range tv";
         return options.Split(' ').Select((word, i) => stream is not null && i % 2 == 0 ? $"{word.Split(':')[0]}:v:{stream}" : word);
     }
 

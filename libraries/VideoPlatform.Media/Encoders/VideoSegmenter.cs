@@ -97,12 +97,28 @@ internal static class VideoSegmenter
             throw new InvalidDataException($"Segment {index} does not start with a key frame.");
         }
 
-        var delay = plan.Video.Delay ?? 0;
+        var part = await WriteAsync(rendition.Name, index, init.Delayed(plan.Video.Delay ?? 0), shown, end, scratchDir, ct);
+        return part with { FirstPresented = first };
+    }
+
+    /// <param name="init">With the track's delay.</param>
+    /// <param name="shown">In decode order, with output times. The first one starts the segment.</param>
+    public static async Task<SegmentPart> WriteAsync(
+        string track,
+        int index,
+        TrackInit init,
+        IReadOnlyList<Sample> shown,
+        long end,
+        string scratchDir,
+        CancellationToken ct
+    )
+    {
+        var (start, delay) = (shown[0].Presentation, init.Delay);
         List<Sample> delayed = [.. shown.Select(sample => sample with { Presentation = sample.Presentation + delay })];
         var decode = DecodeTimes.Assign([.. delayed.Select(sample => sample.Presentation)], start, end + delay);
         var (content, keyFrameEnd) = SegmentWriter.Write(init.TrackId, (uint)index + 1, delayed, decode, end);
-        var file = await MediaFile.WriteAsync(scratchDir, $"video/{rendition.Name}/{index:D5}.m4s", content, "video/mp4", ct);
-        return new SegmentPart(file, start, end - start, shown.Count, first, MaxGap(shown, end), keyFrameEnd)
+        var file = await MediaFile.WriteAsync(scratchDir, $"video/{track}/{index:D5}.m4s", content, "video/mp4", ct);
+        return new SegmentPart(file, start, end - start, shown.Count, start, MaxGap(shown, end), keyFrameEnd)
         {
             Misfit = DecodeTimes.Misfit(FragmentReader.Entries(content), start + delay, end + delay),
         };

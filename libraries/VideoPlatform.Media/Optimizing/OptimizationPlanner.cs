@@ -20,7 +20,7 @@ public sealed class OptimizationPlanner(FfmpegRunner ffmpeg)
     private const double MaxRecipeDifference = 0.02;
 
     /// <summary>SVT-AV1 reads seconds of video before it writes a frame.</summary>
-    private const double StallSeconds = 900;
+    internal const double StallSeconds = 900;
 
     /// <exception cref="MediaFailureException">See the failure's category.</exception>
     public async Task<MediaPlan> PlanAsync(

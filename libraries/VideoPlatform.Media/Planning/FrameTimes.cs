@@ -14,7 +14,7 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
     private const int JitterFrames = 2;
 
     /// <summary>Distances jitter by one millisecond in containers that count milliseconds.</summary>
-    private const int JitterTicks = 2 * Second / 1000;
+    public const int JitterTicks = 2 * Second / 1000;
 
     /// <summary>A frame rate counts as constant if this share of the distances is equal. Joined recordings have a few odd ones.</summary>
     private const double EvenPart = 0.95;
@@ -23,7 +23,7 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
     private const int HeapedFrames = 3;
 
     /// <summary>Most files have a little more sound than video. Repeating frames for that would prevent a copy.</summary>
-    private const int MaxSoundAloneTicks = Second / 2;
+    public const int MaxSoundAloneTicks = Second / 2;
 
     private static readonly double[] _commonRates =
     [

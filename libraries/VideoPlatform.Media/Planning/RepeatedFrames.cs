@@ -23,6 +23,9 @@ internal static class RepeatedFrames
 
     public static int TicksOf(double rate) => (int)Math.Round(VideoPlan.Timescale / rate);
 
+    /// <summary>Returns the longest distance between frames that WebKit buffers at a declared rate.</summary>
+    public static long MaxGapAt(double rate) => Math.Min((long)(MaxGap * TicksOf(rate)), TicksOf(rate) + MaxHoleTicks);
+
     /// <param name="frames">The first is at the origin.</param>
     /// <returns>The frames with their repeats, and the rate of these.</returns>
     public static (FrameTimes Frames, double Rate) Fill(FrameTimes frames, double rate)

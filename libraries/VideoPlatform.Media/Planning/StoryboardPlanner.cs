@@ -7,7 +7,7 @@ internal static class StoryboardPlanner
 
     private static readonly double[] _intervals = [2, 3, 4, 5, 6, 10, 12, 15, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600];
 
-    public static StoryboardPlan? Plan(double durationSeconds, PictureFormat picture, MediaSettings settings)
+    public static StoryboardPlan? Plan(double durationSeconds, int width, int height, MediaSettings settings)
     {
         if (settings.StoryboardTiles <= 0)
         {
@@ -18,16 +18,9 @@ internal static class StoryboardPlanner
             durationSeconds / settings.StoryboardTiles
         );
         var count = Math.Clamp((int)Math.Ceiling(durationSeconds / interval), 1, settings.StoryboardTiles);
-        var scale = Math.Min(1, settings.TileSize / (double)Math.Max(picture.Width, picture.Height));
+        var scale = Math.Min(1, settings.TileSize / (double)Math.Max(width, height));
         var columns = Math.Min(MaxColumns, count);
-        return new StoryboardPlan(
-            columns,
-            (count + columns - 1) / columns,
-            Even(picture.Width * scale),
-            Even(picture.Height * scale),
-            count,
-            interval
-        );
+        return new StoryboardPlan(columns, (count + columns - 1) / columns, Even(width * scale), Even(height * scale), count, interval);
     }
 
     private static int Even(double size) => Math.Max(2, 2 * (int)Math.Round(size / 2));

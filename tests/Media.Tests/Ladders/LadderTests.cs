@@ -45,7 +45,7 @@ public sealed class LadderTests
     {
         var set = Convert.FromHexString("67640028ACD940780227E5C044000003000400000300F03C60C658");
         AvcConfiguration configuration = new(1, set, new byte[] { 0x68, 1 });
-        Assert.Equal(new(40, 1920, 1088), SequenceParameters.Parse(set));
+        Assert.True(SequenceParameters.Parse(set) is (40, 1920, 1088){ FrameNumberBits: 4, OrderBits: 6, AllowsSplice: true });
         Assert.Equal([2, 0x65, 9], SlicesAfter(set));
         Random random = new(55);
         for (var round = 0; round < 500; round++)
