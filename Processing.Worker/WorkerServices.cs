@@ -1,7 +1,9 @@
 using Lifecycle.Contracts.Jobs;
+using Lifecycle.Store.Versions;
 using Lifecycle.Store.Workers;
 using Processing.Worker.Captions;
 using Processing.Worker.Pool;
+using Processing.Worker.Rewriting;
 using Processing.Worker.Tasks;
 using Processing.Worker.Transcoding;
 
@@ -10,7 +12,13 @@ namespace Processing.Worker;
 internal static class WorkerServices
 {
     public static IServiceCollection AddTaskKinds(this IServiceCollection services) =>
-        services.AddCaptionTasks().AddSingleton<SourceDigest>().AddSingleton(provider => new TaskHandlers(provider, JobKind.All));
+        services
+            .AddCaptionTasks()
+            .AddSingleton<SourceDigest>()
+            .AddSingleton<FinalizeTask>()
+            .AddSingleton<BaseVersions>()
+            .AddSingleton<FrameReuse>()
+            .AddSingleton(provider => new TaskHandlers(provider, JobKind.All));
 
     public static IServiceCollection AddTestClip(this IServiceCollection services) =>
         services.AddSingleton<TestClip>().AddSingleton<TrialEncoding>(provider => provider.GetRequiredService<TestClip>().EncodeAsync);
@@ -27,6 +35,11 @@ internal static class WorkerServices
                 TimeSpan.FromSeconds(5),
                 (cleanup, ct) => cleanup.PassAsync(ct),
                 isKept: _ => true
+            )
+            .AddSingleton<RepairJobs>()
+            .AddSingleton<RepairScheduler>()
+            .AddPeriodicService<RepairScheduler>("choice of videos to repair", TimeSpan.FromSeconds(15), (scheduler, ct) =>
+                scheduler.PassAsync(ct)
             )
             .AddPeriodicService<WorkerRegistry>("worker registry", TimeSpan.FromMinutes(1), (registry, ct) => registry.ForgetAsync(ct));
 }

@@ -171,6 +171,11 @@ public static class Problems
         409,
         "The offset does not match the upload's current offset. Get it with HEAD."
     );
+    public static readonly Problem NothingReplaced = new(
+        "nothing-replaced",
+        409,
+        "The video was deleted or transferred during the upload, so its file was not replaced."
+    );
     public static readonly Problem UploadTokenUsed = new(
         "upload-token-used",
         409,

@@ -68,8 +68,14 @@ public sealed record PlaybackGrant(string Token, int? MaxHeight, bool MayDownloa
     /// <summary>The end of every address in a playlist, so that players need no knowledge of the token.</summary>
     public string Query => $"?token={Token}";
 
+    /// <summary>In seconds since 1970, or <see langword="null"/> if the token does not say.</summary>
+    public double? IssuedAt { get; init; }
+
     public bool Allows(int width, int height) => MaxHeight is null || Math.Min(width, height) <= MaxHeight;
 }
+
+/// <summary>The visibility that a version had until it was replaced.</summary>
+public sealed record FormerAudience(Visibility Visibility, DateTimeOffset Until);
 
 /// <summary>Decides who may do what. A test compares it with the table of docs/administering/access.md.</summary>
 public static class AccessRules
@@ -89,6 +95,11 @@ public static class AccessRules
             (Manage, _) => resource.IsOpenToAll,
             _ => false,
         };
+
+    /// <summary>Whether a viewer of a video could also watch it before a version was replaced, and so may finish that one.</summary>
+    public static bool WasIn(this Principal viewer, FormerAudience audience, AccessResource video) =>
+        video.Visibility >= audience.Visibility
+        && (!audience.Visibility.NeedsToken() || viewer.Grant?.IssuedAt * 1000 <= audience.Until.ToUnixTimeMilliseconds());
 
     /// <summary>Returns the visibilities that a list of other accounts' content has for the caller.</summary>
     public static Visibility[] Findable(this Principal caller) =>

@@ -38,6 +38,9 @@ public sealed class JobKind(string name, params (TaskKind Kind, string Handler)[
         SendsWebhooks = false,
     };
 
+    /// <summary>Gives a version of an earlier release the timing that every browser plays (ADR 67).</summary>
+    public static readonly JobKind Repair = new("repair", [.. Ingest.Tasks]) { IsIdle = true, SendsWebhooks = false };
+
     /// <summary>The kinds above.</summary>
     public static readonly IReadOnlyList<JobKind> All =
     [

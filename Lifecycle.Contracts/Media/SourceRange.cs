@@ -12,6 +12,9 @@ public readonly record struct SourceRange(double Start, double? End)
     /// <summary>Converts a position in the version to source time.</summary>
     public double ToSource(double seconds) => seconds + Start;
 
+    /// <summary>Converts a range within this one to positions in the version.</summary>
+    public SourceRange PartOf(SourceRange inner) => new(inner.Start - Start, inner.End == End ? null : inner.End - Start);
+
     /// <summary>Converts an interval in source time to positions in the version, and cuts off what is outside.</summary>
     /// <returns><see langword="null"/> if the version shows nothing of it.</returns>
     public (double Start, double End)? Clip(double start, double end)

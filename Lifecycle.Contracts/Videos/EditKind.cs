@@ -6,6 +6,9 @@ public enum EditKind
     /// <summary>The same content in fewer bytes, made in idle time.</summary>
     Optimize,
 
+    /// <summary>The same frames with the timing that every browser plays.</summary>
+    Repair,
+
     /// <summary>The same part of the same file is encoded again.</summary>
     Encode,
     Trim,

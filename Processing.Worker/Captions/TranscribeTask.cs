@@ -30,7 +30,7 @@ internal sealed class TranscribeTask(
         var language = LanguageTags.PrimaryOf(work.Language);
         var track = tracks.FirstOrDefault(each => LanguageTags.PrimaryOf(each.Language) == language) ?? first;
         var (trimmed, total) = (Cue.MillisecondsOf(work.Range.Start), TimesOf(track, track.Segments[^1]).End);
-        var start = Math.Max(0, work.DoneUntil - trimmed);
+        var start = trimmed < work.DoneFrom ? 0 : Math.Max(0, work.DoneUntil - trimmed); // again, if an earlier part has returned
         if (start >= total)
         {
             return await FinishAsync(task, work, ct);
@@ -49,7 +49,13 @@ internal sealed class TranscribeTask(
         end = isLast ? total : start + audio.Length;
         return await (
             failure is null
-                ? outcomes.CompletePieceAsync(task, [.. cues.Shifted(trimmed + start)], trimmed + end, (double)end / total, ct)
+                ? outcomes.CompletePieceAsync(
+                    task,
+                    [.. cues.Shifted(trimmed + start)],
+                    (trimmed + start, trimmed + end),
+                    (double)end / total,
+                    ct
+                )
                 : outcomes.FailAsync(task, failure, ct)
         );
     }

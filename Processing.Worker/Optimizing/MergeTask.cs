@@ -1,5 +1,3 @@
-using System.Text.Json;
-using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Optimizing;
 using Processing.Worker.Tasks;
 using Processing.Worker.Transcoding;
@@ -15,11 +13,7 @@ internal sealed class MergeTask(FinalizeTask finalizer, OptimizationStore store,
         var (task, ct) = (context.Task, context.Stop);
         var (plan, encoded) = await finalizer.JoinAsync(context);
         var documents = (await store.InputAsync(task, ct)).Served;
-        FinalizedMedia served = new(
-            JsonSerializer.Deserialize(documents.Catalogue, MediaJson.Default.Catalogue)!,
-            JsonSerializer.Deserialize(documents.Conformance, MediaJson.Default.ConformanceReport)!
-        );
-
+        var served = FinalizeTask.Read(documents);
         // Tracks that fail their checks fail the job, as those of any version do.
         if ((encoded.Report.Passed ? OptimizedVersion.Merge(plan, served, encoded) : encoded) is { } version)
         {

@@ -1,5 +1,4 @@
 using Lifecycle.Store.Optimizing;
-using Processing.Worker.Transcoding;
 using VideoPlatform.Media.Optimizing;
 
 namespace Processing.Worker.Optimizing;
@@ -12,7 +11,6 @@ internal static class OptimizationServices
             .AddSingleton<OptimizationJobs>()
             .AddSingleton<OptimizationPlanner>()
             .AddSingleton<FamilyEncoder>()
-            .AddSingleton<FinalizeTask>()
             .AddSingleton<OptimizationScheduler>()
             .AddPeriodicService<OptimizationScheduler>("choice of videos to optimise", TimeSpan.FromSeconds(15), (scheduler, ct) =>
                 scheduler.PassAsync(ct)

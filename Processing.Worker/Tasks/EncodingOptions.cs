@@ -51,6 +51,10 @@ public sealed class EncodingOptions
     [Range(-31.0, -10.0, ErrorMessage = Between)]
     public double LoudnessLufs { get; set; } = -23;
 
+    /// <summary>No repair starts while old versions of this size are kept for their viewers. 0 turns repairs off.</summary>
+    [Range(0, long.MaxValue, ErrorMessage = Between)]
+    public long RepairSpareBytes { get; set; } = 20L << 30;
+
     internal MediaSettings WithCaps(MediaSettings settings)
     {
         var caps = MaxKbps.Split(',').Select(cap => cap.Split('=')).ToList();

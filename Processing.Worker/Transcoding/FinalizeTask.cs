@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Storage;
+using Lifecycle.Store.Versions;
 using Processing.Worker.Tasks;
 
 namespace Processing.Worker.Transcoding;
@@ -22,6 +23,12 @@ public sealed class FinalizeTask(
         var media = JsonSerializer.Serialize(plan.Source with { Warnings = finalized.Report.Warnings }, TaskJson.Default.SourceInfo);
         return await PublishAsync(context, finalized, media);
     }
+
+    internal static FinalizedMedia Read(FinishedVersion documents) =>
+        new(
+            JsonSerializer.Deserialize(documents.Catalogue, MediaJson.Default.Catalogue)!,
+            JsonSerializer.Deserialize(documents.Conformance, MediaJson.Default.ConformanceReport)!
+        );
 
     internal async Task<(MediaPlan Plan, FinalizedMedia Joined)> JoinAsync(TaskContext context)
     {
@@ -126,6 +133,6 @@ public sealed class FinalizeTask(
                 ? $"{expected.Count} objects, sizes as written"
                 : $"missing or with a different size: {string.Join(", ", wrong.Take(5))}"
         );
-        return finalized.Report with { Checks = [.. finalized.Report.Checks, check] };
+        return finalized.Report with { Checks = [.. finalized.Report.Checks.Where(each => each.Name != check.Name), check] };
     }
 }

@@ -5,8 +5,9 @@ using Processing.Worker.Tasks;
 
 namespace Processing.Worker.Transcoding;
 
-/// <summary>Probes the source and plans the job's other tasks.</summary>
+/// <summary>Probes the source and plans the job's other tasks, unless another version has the frames that the job needs.</summary>
 public sealed class PlanTask(
+    FrameReuse reuse,
     SourceCache sources,
     SourceDigest digest,
     MediaPlanner planner,
@@ -28,9 +29,14 @@ public sealed class PlanTask(
     {
         var (task, scratch, progress, ct) = context;
         await faults.PassAsync(FaultPoint.TaskPlan, ct);
+        if (await reuse.TryAsync(context) is { } end)
+        {
+            return end;
+        }
+
         using var source = await sources.OpenAsync(task, ct);
         var settings =
-            task.Job == JobKind.Ingest ? encoding.WithCaps(JobSettings.Ingest(options))
+            task.Job == JobKind.Ingest || task.Edit is not null ? encoding.WithCaps(JobSettings.Ingest(options))
             : task.Job == JobKind.Distribute ? JobSettings.Distribute(options)
             : JobSettings.Transcode(options, await jobs.TranscodeConfigAsync(task, ct));
         // Viewers have the old version until a later one is complete, so that needs no opening.

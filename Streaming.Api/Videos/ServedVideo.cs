@@ -32,7 +32,7 @@ public sealed class ServedVideo
     {
         _kept = kept;
         From = new(catalogue.Version, edge?.Id, video.Resource, video.Revision);
-        Range = video.Range;
+        (Range, File) = (video.Range, video.File);
         Extent = catalogue.Extent;
         IReadOnlyList<EdgePlace> places = edge is null ? [] : EdgeLayout.Of(catalogue);
         var firsts = places.DistinctBy(place => place.Object.Key).ToDictionary(place => place.Object.Key, place => place.First);
@@ -106,6 +106,11 @@ public sealed class ServedVideo
 
     public SourceRange Range { get; }
 
+    /// <inheritdoc cref="PublishedVideo.File"/>
+    public string File { get; }
+
+    private FormerAudience? Audience { get; init; }
+
     public IReadOnlyList<PresentedSubtitles> Subtitles { get; }
 
     /// <summary>Empty before the version is READY.</summary>
@@ -127,7 +132,20 @@ public sealed class ServedVideo
     /// <exception cref="JsonException">A document is invalid.</exception>
     public static ServedVideo Read(PublishedVideo video, IEnumerable<KeptVersion> kept, EdgeCopy? edge)
     {
-        var replaced = kept.Select(old => new ServedVideo(Parse(old.Catalogue), video with { Range = old.Range }, null, []));
+        var replaced = kept.Select(old => new ServedVideo(
+            Parse(old.Catalogue),
+            video with
+            {
+                Range = old.Range,
+                File = old.File,
+                Captions = old.Captions,
+            },
+            null,
+            []
+        )
+        {
+            Audience = old.Audience,
+        });
         return new(Parse(video.Catalogue!), video, edge, [.. replaced]);
 
         static Catalogue Parse(string json) =>
@@ -138,8 +156,11 @@ public sealed class ServedVideo
     public static ServedVideo Early(Catalogue catalogue, AccessResource media) =>
         new(catalogue, new(VideoState.Processing, null, "", null, media), null, []);
 
-    /// <returns>This version or a replaced one, or <see langword="null"/> if it is not served.</returns>
-    public ServedVideo? At(int version) => version == From.Version ? this : Array.Find(_kept, old => old.From.Version == version);
+    /// <returns>This version or a replaced one, or <see langword="null"/> if it is not served to this viewer.</returns>
+    public ServedVideo? At(int version, Principal viewer) =>
+        version == From.Version
+            ? this
+            : Array.Find(_kept, old => old.From.Version == version && (old.Audience is not { } had || viewer.WasIn(had, From.Resource)));
 
     /// <summary>Whether it has this segment. Does not say who can load it.</summary>
     public bool Has(string segmentId) => _segments.ContainsKey(segmentId);

@@ -86,8 +86,15 @@ public sealed class VideoEndpoints(
                     : canBeEarly?.Invoke(context) == true
                         ? await early.FindAsync(videoId, context.Request.RouteValues["segmentId"] as string, context.RequestAborted)
                     : await videos.FindAsync(videoId, context.RequestAborted);
-                answer = await ChooseVersionAsync(context, videoId, answer);
+                var name = (context.Request.RouteValues["segmentId"] ?? context.Request.RouteValues["track"]) as string;
+                var version = name is null ? null : VersionedName.Parse(name).Version;
+                if (answer.Value is { Extent: Extent.Whole } known && version > known.From.Version)
+                {
+                    answer = await videos.FindLatestAsync(videoId, context.RequestAborted); // the manifest came from another replica
+                }
+
                 var viewer = answer.Resource is { } media ? await access.WatchAsync(media, context.Request, context.RequestAborted) : null;
+                answer = name is null || viewer is null ? answer : ChooseVersion(context, answer, version, viewer);
                 await (
                     answer.Resource is not null && viewer is null ? VideoCache.Unknown.Problem!.ExecuteAsync(context)
                     : answer.Value is { } video ? send(context, video, viewer!.Grant)
@@ -96,25 +103,15 @@ public sealed class VideoEndpoints(
             });
     }
 
-    /// <summary>Keeps a player with the version that its manifest had, whether this replica serves a later or an earlier one.</summary>
-    private async ValueTask<Answer<ServedVideo>> ChooseVersionAsync(HttpContext context, Guid videoId, Answer<ServedVideo> answer)
-    {
-        var values = context.Request.RouteValues;
-        if (answer.Value is not { } known || (values["segmentId"] ?? values["track"]) is not string name)
-        {
-            return answer;
-        }
-
-        var version = VersionedName.Parse(name).Version;
-        if (version > known.From.Version && known.Extent == Extent.Whole)
-        {
-            answer = await videos.FindLatestAsync(videoId, context.RequestAborted);
-        }
-
-        return answer.Value?.At(version ?? 1) is { } chosen ? answer with { Value = chosen }
-            : answer.Value is null || version is null ? answer
-            : new(null, (values.ContainsKey("track") ? Problems.UnknownTrack : Problems.UnknownSegment).ToResult(), answer.Resource);
-    }
+    /// <summary>Keeps a player with the version that its manifest had.</summary>
+    private static Answer<ServedVideo> ChooseVersion(HttpContext context, Answer<ServedVideo> answer, int? version, Principal viewer) =>
+        answer.Value?.At(version ?? 1, viewer) is { } chosen ? answer with { Value = chosen }
+        : answer.Value is null || version is null ? answer
+        : new(
+            null,
+            (context.Request.RouteValues.ContainsKey("track") ? Problems.UnknownTrack : Problems.UnknownSegment).ToResult(),
+            answer.Resource
+        );
 
     private Task SendManifestAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant) =>
         SendManifestAsync(context, video, grant, video.Multivariant(grant));

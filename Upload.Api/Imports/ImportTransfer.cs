@@ -34,7 +34,7 @@ internal sealed class ImportTransfer(
         var bytes = parts.Sum(part => part.Bytes);
         if (
             await uploads.BytesSentAsync(import.VideoId, import.Token, bytes, new(null), ct) == TransitionOutcome.Moved
-            && await completion.FinishAsync(import.VideoId, copy.S3UploadId, bytes, parts)
+            && await completion.FinishAsync(import.VideoId, copy.S3UploadId, bytes, parts) is null
         )
         {
             await objects.AbortUploadsAsync(ObjectKeys.Source(import.VideoId), ct); // of attempts that were killed while they began

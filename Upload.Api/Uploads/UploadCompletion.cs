@@ -48,7 +48,7 @@ internal sealed partial class UploadCompletion(
 
             if (await sessions.PartsSentAsync(session, stored, options.Value.SessionLife, ct) == TransitionOutcome.Moved)
             {
-                return await FinishAsync(session.VideoId, s3Upload, session.TotalBytes) ? null : Problems.Unavailable.ToResult();
+                return (await FinishAsync(session.VideoId, s3Upload, session.TotalBytes))?.ToResult();
             }
         }
 
@@ -86,8 +86,8 @@ internal sealed partial class UploadCompletion(
 
     /// <summary>Completes a video that this process has just moved to COMPLETING, even if the client disconnects.</summary>
     /// <param name="parts">All parts, or <see langword="null"/> to list them.</param>
-    /// <returns><see langword="false"/> if the completion is left to recovery.</returns>
-    public async Task<bool> FinishAsync(Guid videoId, string? s3UploadId, long bytes, IReadOnlyList<UploadedPart>? parts = null)
+    /// <returns>Null on success, and <see cref="Problems.Unavailable"/> if the completion is left to recovery.</returns>
+    public async Task<Problem?> FinishAsync(Guid videoId, string? s3UploadId, long bytes, IReadOnlyList<UploadedPart>? parts = null)
     {
         await faults.PassAsync(FaultPoint.UploadBeforeCompleteObject, CancellationToken.None);
         using CancellationTokenSource within = new(Within, time);
@@ -98,17 +98,20 @@ internal sealed partial class UploadCompletion(
                 : await objects.CompleteUploadAsync(await uploads.SourceKeyAsync(videoId, within.Token), s3UploadId!, parts, within.Token);
             if (!isWhole)
             {
-                return false;
+                return Problems.Unavailable;
             }
 
             await faults.PassAsync(FaultPoint.UploadAfterCompleteObject, CancellationToken.None);
-            return await uploads.VerifiedAsync(videoId, within.Token) is TransitionOutcome.Moved or TransitionOutcome.AlreadyThere;
+            return await uploads.VerifiedAsync(videoId, within.Token) is not (TransitionOutcome.Moved or TransitionOutcome.AlreadyThere)
+                    ? Problems.Unavailable
+                : await uploads.HasReplacedNothingAsync(videoId, within.Token) ? Problems.NothingReplaced
+                : null;
         }
         catch (Exception exception) when (exception is OperationCanceledException or AmazonServiceException || Outages.IsOutage(exception))
         {
             // S3 also refuses the completion if a late part has just replaced a listed one. Recovery reads the list again.
             Log.LeftToRecovery(logger, videoId, exception.Message);
-            return false;
+            return Problems.Unavailable;
         }
     }
 

@@ -93,6 +93,7 @@ create table caption_jobs (
     starts integer[] not null default '{}'::integer[],
     ends integer[] not null default '{}'::integer[],
     texts text[] not null default '{}'::text[],
+    done_from integer not null default 0,
     PRIMARY KEY (job_id),
     FOREIGN KEY (job_id) REFERENCES jobs(id) ON DELETE CASCADE
 );
@@ -109,7 +110,8 @@ create table captions (
     ends integer[] not null,
     texts text[] not null,
     settings text[] not null,
-    PRIMARY KEY (video_id, language),
+    source_key text not null default ''::text,
+    PRIMARY KEY (video_id, source_key, language),
     FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE,
     CHECK (origin = ANY (ARRAY['automatic'::text, 'embedded'::text, 'owner'::text]))
 );
@@ -295,12 +297,15 @@ create table jobs (
     range_end double precision,
     is_idle boolean not null default false,
     sends_webhooks boolean not null default true,
+    removes_older boolean not null default false,
+    base_version integer,
     PRIMARY KEY (id),
     FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE,
     CHECK (priority >= 0 AND priority <= 10),
     CHECK (state = ANY (ARRAY['pending'::text, 'queued'::text, 'processing'::text, 'paused'::text, 'completed'::text, 'failed'::text, 'cancelled'::text]))
 );
 CREATE INDEX jobs_finished ON jobs USING btree (finished_at) WHERE finished_at IS NOT NULL;
+CREATE INDEX jobs_repairs ON jobs USING btree (state) WHERE kind = 'repair'::text;
 CREATE INDEX jobs_started ON jobs USING btree (started_at) WHERE started_at IS NOT NULL;
 CREATE INDEX jobs_state ON jobs USING btree (state, sequence) WHERE state = ANY (ARRAY['pending'::text, 'queued'::text, 'processing'::text, 'paused'::text]);
 CREATE INDEX jobs_uncompleted ON jobs USING btree (state, id) WHERE state <> 'completed'::text;
@@ -465,6 +470,7 @@ create table optimizations (
     normalizes boolean,
     samples jsonb,
     reason text,
+    is_attempt boolean not null default true,
     PRIMARY KEY (job_id),
     UNIQUE (video_id, version),
     FOREIGN KEY (job_id) REFERENCES jobs(id) ON DELETE CASCADE,
@@ -842,6 +848,7 @@ create table upload_tokens (
     description text,
     tags text[],
     replaces uuid,
+    removes_older boolean not null default false,
     PRIMARY KEY (id),
     UNIQUE (hash),
     FOREIGN KEY (owner_id) REFERENCES users(id) ON DELETE CASCADE,
@@ -908,6 +915,13 @@ create table video_sources (
     file_name text,
     bytes bigint not null,
     sha256 bytea,
+    was_served boolean not null default false,
+    was_extracted boolean not null default false,
+    chapters jsonb,
+    description_start double precision,
+    poster jsonb,
+    poster_at double precision,
+    deleted_captions text[] not null default '{}'::text[],
     FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE
 );
 CREATE UNIQUE INDEX video_sources_key ON video_sources USING btree (video_id, COALESCE(source_key, ''::text));
@@ -940,10 +954,14 @@ create table video_versions (
     range_end double precision,
     source_key text,
     played_until timestamp with time zone,
+    needs_repair boolean not null default false,
+    replaced_at timestamp with time zone,
+    audience text,
     PRIMARY KEY (video_id, version),
     FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE
 );
 CREATE INDEX video_versions_kept ON video_versions USING btree (played_until) WHERE played_until IS NOT NULL;
+CREATE INDEX video_versions_unrepaired ON video_versions USING btree (video_id) WHERE needs_repair;
 
 create table video_views (
     video_id uuid not null,
@@ -1006,6 +1024,7 @@ create table videos (
     allows_download boolean not null default false,
     ready_at timestamp with time zone,
     recording_losses text[],
+    removes_older boolean not null default false,
     PRIMARY KEY (id),
     FOREIGN KEY (owner_id) REFERENCES users(id),
     CHECK (privacy = ANY (ARRAY['public'::text, 'unlisted'::text, 'internal'::text, 'private'::text])),
@@ -1142,6 +1161,7 @@ begin
     if array(select regexp_matches(new.description, '\d+(?::\d\d)+', 'g'))
         <> array(select regexp_matches(old.description, '\d+(?::\d\d)+', 'g')) then
         new.description_start := coalesce((select range_start from video_versions where video_id = new.id and version = new.version), 0);
+        update video_sources set description_start = null where video_id = new.id;
     end if;
     return new;
 end $function$;

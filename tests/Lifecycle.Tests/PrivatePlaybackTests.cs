@@ -73,7 +73,7 @@ public sealed class PrivatePlaybackTests(SharedStore shared) : IClassFixture<Sha
         );
 
         var plain = ClaimsOf((await IssueAsync(video, new { })).GetProperty("token").GetString()!);
-        Assert.Equal(["sub", "exp"], plain.EnumerateObject().Select(claim => claim.Name));
+        Assert.Equal(["sub", "exp", "iat"], plain.EnumerateObject().Select(claim => claim.Name));
         using var noBody = await _owner.Http.PostAsync($"/api/v1/videos/{video}/playback-tokens", content: null, Ct);
         Assert.Equal(HttpStatusCode.Created, noBody.StatusCode);
     }
@@ -360,7 +360,11 @@ public sealed class PrivatePlaybackTests(SharedStore shared) : IClassFixture<Sha
 
         async Task<string> SignAsync(string secret)
         {
-            PlaybackSigner signer = new(_store.Get<SigningKeyStore>(), Options.Create(new AccountOptions { Secret = secret }));
+            PlaybackSigner signer = new(
+                _store.Get<SigningKeyStore>(),
+                Options.Create(new AccountOptions { Secret = secret }),
+                TimeProvider.System
+            );
             return HeaderOf(await signer.SignAsync(_owner.UserId, new($"{video}", 0), Ct));
         }
     }

@@ -12,6 +12,7 @@ RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or se
     VideoCommands.List(),
     VideoCommands.Show(),
     VideoCommands.Edit(),
+    TrimCommand.Define(),
     VideoCommands.Delete(),
     VideoCommands.Restore(),
     CaptionCommands.All(),

@@ -59,7 +59,7 @@ public static class FormRoutes
             .WithHeaders(Headers.Location)
             .Fails(Problems.NoFile)
             .Fails(_problems)
-            .Fails(Problems.UploadTokenUsed, Problems.UploadLocked, Problems.StorageFailure);
+            .Fails(Problems.UploadTokenUsed, Problems.NothingReplaced, Problems.UploadLocked, Problems.StorageFailure);
         open.MapPost("/upload/{videoId}", UploadWithIdAsync)
             .WithTags("Chunk store uploads")
             .Describe("uploadToChunkStore", "Upload a video under an id from the metadata service")

@@ -92,10 +92,12 @@ internal sealed class SourceUpload(
 
             // The first step fails if the lease has expired: upload cleanup or a retry with the same key has claimed the upload.
             var bytes = file.Digests.Bytes;
-            isStored =
+            var refusal =
                 await uploads.BytesSentAsync(video.Id, token, bytes, file.Hashes, fields, ct) == TransitionOutcome.Moved
-                && await completion.FinishAsync(video.Id, s3Upload, bytes, parts);
-            return isStored ? null : file.Api.StorageFailure;
+                    ? await completion.FinishAsync(video.Id, s3Upload, bytes, parts)
+                    : Problems.Unavailable;
+            isStored = refusal is null;
+            return refusal == Problems.Unavailable ? file.Api.StorageFailure : refusal;
         }
         finally
         {

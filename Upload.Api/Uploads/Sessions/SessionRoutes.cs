@@ -73,7 +73,7 @@ public static class SessionRoutes
             .Describe("completeUpload", "Complete an upload; a repeated request gets the same answer")
             .Note("With an upload token, the answer has only the video's `id`, `filename`, `size` and `status`.")
             .Returns<VideoBody>(200, "The video, as in the answer to an upload.", VideoExamples.NewVideo)
-            .Fails(Problems.UploadIncomplete);
+            .Fails(Problems.UploadIncomplete, Problems.NothingReplaced);
         sessions
             .MapDelete("/{uploadId}", AbortAsync)
             .Describe("abortUpload", "Abort an upload")

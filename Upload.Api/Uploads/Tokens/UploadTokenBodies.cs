@@ -7,6 +7,7 @@ namespace Upload.Api.Uploads.Tokens;
 /// <param name="Title">The video's title. Default: from the file name.</param>
 /// <param name="Visibility">public, unlisted, internal or private. The token's holder can only choose a narrower one.</param>
 /// <param name="Replaces">The id of one of your ready videos. The upload becomes its new file, and all its fields stay.</param>
+/// <param name="RemoveOlder">Removes the old files, their versions and their transcode jobs as soon as the new file is served.</param>
 [StrictBody]
 public sealed record UploadTokenRequest(
     long? MaxBytes = null,
@@ -15,7 +16,8 @@ public sealed record UploadTokenRequest(
     [property: Field(FieldSyntax.Keyword)] string? Visibility = null,
     string? Description = null,
     [property: Field(FieldSyntax.CommaList)] IReadOnlyList<string?>? Tags = null,
-    [property: Field(FieldSyntax.Trimmed)] string? Replaces = null
+    [property: Field(FieldSyntax.Trimmed)] string? Replaces = null,
+    bool? RemoveOlder = null
 );
 
 /// <param name="Token">The token. Only the response that creates it contains it and the two addresses.</param>

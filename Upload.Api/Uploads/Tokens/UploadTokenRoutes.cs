@@ -99,6 +99,7 @@ public static class UploadTokenRoutes
                 VisibilityNames.Find(request.Visibility)
             ),
             replaces,
+            request.RemoveOlder == true,
             TimeSpan.FromSeconds(request.ExpiresIn ?? DefaultSeconds),
             options.Value.MaxTokens,
             ct
@@ -141,6 +142,7 @@ public static class UploadTokenRoutes
         : request.Tags is { } tags && VideoPatch.ReadTags(tags) is null ? VideoPatch.TagRule
         : request.Visibility is { } visibility && VisibilityNames.Find(visibility) is null ? VideoPatch.VisibilityRule
         : request.Replaces is { } id && !Guid.TryParseExact(id, "D", out _) ? "replaces must be the id of a video."
+        : request is { Replaces: null, RemoveOlder: true } ? "remove_older needs replaces."
         : request is { Replaces: not null } and not { Title: null, Description: null, Tags: null, Visibility: null }
             ? "A replacement keeps the video's title, description, tags and visibility. Change them with PATCH."
         : null;

@@ -93,9 +93,9 @@ internal sealed class TusConcatenation(
 
         if (committed)
         {
-            return await completion.FinishAsync(session.VideoId, session.S3UploadId, session.TotalBytes)
-                ? new(session with { Received = session.TotalBytes }, null)
-                : OpenedSession.Refused(Problems.Unavailable);
+            return await completion.FinishAsync(session.VideoId, session.S3UploadId, session.TotalBytes) is { } problem
+                ? OpenedSession.Refused(problem)
+                : new(session with { Received = session.TotalBytes }, null);
         }
 
         // Another request with these pieces can have been faster.

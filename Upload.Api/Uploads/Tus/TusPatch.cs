@@ -148,9 +148,9 @@ internal sealed class TusPatch(UploadSession session, long token, TusStores stor
         }
 
         Offset = session.TotalBytes;
-        var finished = await stores.Completion.FinishAsync(session.VideoId, session.S3UploadId, session.TotalBytes);
+        var problem = await stores.Completion.FinishAsync(session.VideoId, session.S3UploadId, session.TotalBytes);
         await RemoveAsync(_tailKey);
-        return finished ? null : Problems.Unavailable;
+        return problem;
     }
 
     private async Task PutAsync(int number, PartBody part)

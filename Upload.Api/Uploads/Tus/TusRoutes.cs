@@ -96,7 +96,13 @@ public static class TusRoutes
             .Returns(201, "Created. The bytes of a body, if any, are already appended.")
             .WithHeaders(Headers.Location, TusHeaders.Resumable, TusHeaders.UploadOffset, TusHeaders.UploadExpires, TusHeaders.VideoId)
             .Fails(Problems.EmptyFile, Problems.MalformedHeader, Problems.Forbidden, Problems.UnknownUpload, Problems.UploadIncomplete)
-            .Fails(Problems.StateConflict, Problems.UploadTokenUsed, Problems.UnknownTusVersion, Problems.TooLarge)
+            .Fails(
+                Problems.StateConflict,
+                Problems.UploadTokenUsed,
+                Problems.NothingReplaced,
+                Problems.UnknownTusVersion,
+                Problems.TooLarge
+            )
             .Fails(Problems.UnsupportedMediaType, Problems.UploadLocked, Problems.QuotaExceeded, Problems.ChecksumMismatch)
             .Fails(Problems.InsufficientStorage, Problems.InvalidField);
 
@@ -117,7 +123,7 @@ public static class TusRoutes
             .Returns(204, "The bytes are stored durably.")
             .WithHeaders(TusHeaders.Resumable, TusHeaders.UploadOffset, TusHeaders.UploadExpires, TusHeaders.VideoId)
             .Fails(Problems.MalformedHeader, Problems.Forbidden, Problems.OffsetConflict, Problems.UnknownTusVersion, Problems.TooLarge)
-            .Fails(Problems.UnsupportedMediaType, Problems.UploadLocked, Problems.ChecksumMismatch);
+            .Fails(Problems.UnsupportedMediaType, Problems.UploadLocked, Problems.ChecksumMismatch, Problems.NothingReplaced);
         upload
             .Describe("tusTerminate", "Terminate an upload", HttpMethods.Delete)
             .Reads(_version)

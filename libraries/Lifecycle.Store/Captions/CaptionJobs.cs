@@ -10,13 +10,15 @@ namespace Lifecycle.Store.Captions;
 /// <param name="Cues">What earlier runs have transcribed, up to the millisecond <paramref name="DoneUntil"/> of the source.</param>
 /// <param name="Subtitles">What the plan has found in the source, as JSON.</param>
 /// <param name="Catalogue">Of the served version, like <paramref name="Range"/>.</param>
+/// <param name="DoneFrom">Where the first of those runs began.</param>
 public sealed record CaptionWork(
     IReadOnlyList<Cue> Cues,
     int DoneUntil,
     string Language,
     string? Subtitles,
     Catalogue Catalogue,
-    SourceRange Range
+    SourceRange Range,
+    int DoneFrom
 );
 
 /// <summary>Creates the jobs that make caption tracks. They begin when the video is READY, and never change its state.</summary>
@@ -67,7 +69,8 @@ public sealed class CaptionJobs(LifecycleDatabase database)
     public Task<CaptionWork?> FindAsync(Guid jobId, CancellationToken ct) =>
         database.Source.FirstAsync(
             $"""
-            select c.starts, c.ends, c.texts, c.done_until, c.language, c.subtitles::text, p.catalogue::text, {ServedRange.Columns}
+            select c.starts, c.ends, c.texts, c.done_until, c.language, c.subtitles::text, p.catalogue::text, {ServedRange.Columns},
+                c.done_from
             from caption_jobs c join videos v on v.id = c.video_id join video_versions p on p.video_id = v.id and p.version = v.version
             where c.job_id = $1
             """,
@@ -78,19 +81,21 @@ public sealed class CaptionJobs(LifecycleDatabase database)
                 row.GetString(4),
                 row.GetNullable<string>(5),
                 JsonSerializer.Deserialize(row.GetString(6), MediaJson.Default.Catalogue)!,
-                ServedRange.Read(row, 7)
+                ServedRange.Read(row, 7),
+                row.GetInt32(9)
             ),
             ct
         );
 
-    /// <summary>Follows the first version of a source: ends the work on the previous one, and has its subtitles extracted.</summary>
+    /// <summary>Follows the switch to a file: ends the work on the previous one, and has its subtitles extracted, once.</summary>
     internal static async Task SourcePublishedAsync(LifecycleTransaction transaction, LockedVideo video, CancellationToken ct)
     {
         var (subtitles, language, outdated) = await transaction.Connection.FirstAsync(
             """
             with outdated as (delete from caption_jobs where video_id = $1 returning job_id)
-            select p.media ->> 'subtitles', v.language, array(table outdated)
-            from videos v join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1
+            select case when s.was_extracted is not true then p.media ->> 'subtitles' end, v.language, array(table outdated)
+            from videos v join video_versions p on p.video_id = v.id and p.version = v.version
+            left join video_sources s on s.video_id = v.id and s.source_key is not distinct from v.source_key where v.id = $1
             """,
             [video.Id],
             row => (row.GetNullable<string>(0), row.GetNullable<string>(1), row.GetFieldValue<Guid[]>(2)),

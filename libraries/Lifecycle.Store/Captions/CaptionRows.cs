@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text;
 using Lifecycle.Contracts.Captions;
 using Lifecycle.Store.Descriptions;
@@ -9,11 +10,17 @@ namespace Lifecycle.Store.Captions;
 public sealed record StoredCaptions(CaptionTrack Track, CaptionOrigin Origin, IReadOnlyList<Cue> Cues);
 
 /// <summary>Reads and writes the table <c>captions</c>, and keeps the index of spoken words in step. Writers lock the video.</summary>
+/// <remarks>A <c>file</c> is a source's key, or empty for the first upload. The default is the served one.</remarks>
 internal static class CaptionRows
 {
-    /// <summary>SQL: language and label of each track of video <c>v</c>, for <see cref="ReadTracks"/>.</summary>
-    public const string TracksSql =
-        "array(select c.language || ' ' || c.label from captions c where c.video_id = v.id order by c.language)";
+    /// <summary>SQL: language and label of each track of video <c>v</c> in version <c>p</c>, for <see cref="ReadTracks"/>.</summary>
+    public const string TracksSql = """
+        array(select c.language || ' ' || c.label from captions c
+            where c.video_id = v.id and c.source_key = coalesce(p.source_key, '') order by c.language)
+        """;
+
+    /// <summary>SQL: the file that video <c>$1</c> serves.</summary>
+    public const string ServedFile = "(select coalesce(source_key, '') from videos where id = $1)";
 
     /// <summary>The line of times and the line breaks of a cue in WebVTT.</summary>
     private const int BytesPerCue = 32;
@@ -35,10 +42,19 @@ internal static class CaptionRows
             .Zip(row.GetFieldValue<int[]>(1), row.GetFieldValue<string[]>(2))
             .Select(each => new Cue(each.First, each.Second, each.Third));
 
-    public static Task<StoredCaptions?> FindAsync(NpgsqlConnection connection, Guid videoId, string language, CancellationToken ct) =>
+    public static Task<StoredCaptions?> FindAsync(
+        NpgsqlConnection connection,
+        Guid videoId,
+        string language,
+        CancellationToken ct,
+        string? file = null
+    ) =>
         connection.FirstAsync(
-            "select starts, ends, texts, settings, label, origin from captions where video_id = $1 and language = $2",
-            [videoId, language],
+            $"""
+            select starts, ends, texts, settings, label, origin from captions
+            where video_id = $1 and language = $2 and source_key = coalesce($3, {ServedFile})
+            """,
+            [videoId, language, file],
             row => new StoredCaptions(
                 new(language, row.GetString(4)),
                 OriginOf(row.GetString(5)),
@@ -47,34 +63,65 @@ internal static class CaptionRows
             ct
         );
 
+    /// <summary>Reads the served file's tracks one at a time, because each can have megabytes.</summary>
+    public static async IAsyncEnumerable<StoredCaptions> AllAsync(
+        NpgsqlConnection connection,
+        Guid videoId,
+        [EnumeratorCancellation] CancellationToken ct
+    )
+    {
+        const string Languages = $"select language from captions where video_id = $1 and source_key = {ServedFile} order by language";
+        foreach (var language in await connection.ListAsync(Languages, [videoId], row => row.GetString(0), ct))
+        {
+            if (await FindAsync(connection, videoId, language, ct) is { } captions)
+            {
+                yield return captions;
+            }
+        }
+    }
+
     /// <returns>Why a track from this origin cannot be written, or <see langword="null"/> if it can.</returns>
     public static async Task<CaptionOutcome?> RefusalAsync(
         NpgsqlConnection connection,
         Guid videoId,
         string language,
         CaptionOrigin origin,
-        CancellationToken ct
+        CancellationToken ct,
+        string? file = null
     )
     {
-        var (others, existing) = await connection.FirstAsync(
-            "select count(*) filter (where language <> $2), min(origin) filter (where language = $2) from captions where video_id = $1",
-            [videoId, language],
-            row => (row.GetInt64(0), row.GetNullable<string>(1)),
+        // The limit counts the languages of the served file too, because a new file gets its tracks.
+        var (others, existing, wasDeleted) = await connection.FirstAsync(
+            $"""
+            select count(distinct language) filter (where language <> $2),
+                min(origin) filter (where language = $2 and source_key = coalesce($3, source_key)),
+                exists (select from video_sources s
+                    where s.video_id = $1 and coalesce(s.source_key, '') = {ServedFile} and s.deleted_captions && array[$2, '*'])
+            from captions where video_id = $1 and source_key in ($3, {ServedFile})
+            """,
+            [videoId, language, file],
+            row => (row.GetInt64(0), row.IsDBNull(1) ? default(CaptionOrigin?) : OriginOf(row.GetString(1)), row.GetBoolean(2)),
             ct
         );
         return others >= CaptionTrack.MaxPerVideo ? CaptionOutcome.TooManyTracks
-            : existing is not null && OriginOf(existing) > origin ? CaptionOutcome.TrackExists
+            : existing > origin || (origin == CaptionOrigin.Embedded && wasDeleted) ? CaptionOutcome.TrackExists
             : null;
     }
 
-    public static async Task WriteAsync(NpgsqlConnection connection, Guid videoId, StoredCaptions captions, CancellationToken ct)
+    public static async Task WriteAsync(
+        NpgsqlConnection connection,
+        Guid videoId,
+        StoredCaptions captions,
+        CancellationToken ct,
+        string? file = null
+    )
     {
         var (track, origin, cues) = captions;
         await connection.ExecuteAsync(
-            """
-            insert into captions (video_id, language, label, origin, bytes, starts, ends, texts, settings)
-            values ($1, $2, $3, lower($4), $5, $6, $7, $8, $9)
-            on conflict (video_id, language) do update
+            $"""
+            insert into captions (video_id, language, label, origin, bytes, starts, ends, texts, settings, source_key)
+            values ($1, $2, $3, lower($4), $5, $6, $7, $8, $9, coalesce($10, {ServedFile}))
+            on conflict (video_id, source_key, language) do update
             set label = $3, origin = lower($4), bytes = $5, starts = $6, ends = $7, texts = $8, settings = $9, updated_at = now()
             """,
             [
@@ -85,17 +132,33 @@ internal static class CaptionRows
                 BytesOf(cues),
                 .. ArraysOf(cues),
                 cues.Select(cue => cue.Settings).ToArray(),
+                file,
             ],
             ct
         );
-        await IndexAsync(connection, videoId, captions, ct);
+        if (file is null)
+        {
+            await IndexAsync(connection, videoId, captions, ct);
+        }
     }
 
-    public static async Task<bool> DeleteAsync(NpgsqlConnection connection, Guid videoId, string language, CancellationToken ct)
-    {
-        await SpokenIndex.RemoveAsync(connection, videoId, language, ct);
-        return await connection.ExecuteAsync("delete from captions where video_id = $1 and language = $2", [videoId, language], ct) == 1;
-    }
+    /// <summary>Deletes a language for all the video's files, and keeps it from being extracted from them again.</summary>
+    /// <param name="language"><c>*</c> for all.</param>
+    /// <returns>The number of deleted tracks.</returns>
+    public static Task<int> DeleteAsync(NpgsqlConnection connection, Guid videoId, string language, CancellationToken ct) =>
+        connection.ExecuteAsync(
+            $"""
+            with unindexed as (delete from spoken_words where video_id = $1 and $2 in (language, '*')),
+            noted as (
+                update video_sources set deleted_captions = case when cardinality(deleted_captions) < {2 * CaptionTrack.MaxPerVideo}
+                    then array_remove(deleted_captions, $2) || $2::text else array['*'] end
+                where video_id = $1 returning 1)
+            delete from captions where video_id = $1 and $2 in (language, '*')
+                and (select count(*) from noted) > 0 -- locks the files first, as object cleanup does
+            """,
+            [videoId, language],
+            ct
+        );
 
     public static async Task IndexAsync(NpgsqlConnection connection, Guid videoId, StoredCaptions captions, CancellationToken ct)
     {

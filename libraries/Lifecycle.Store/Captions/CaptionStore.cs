@@ -1,5 +1,7 @@
 using Lifecycle.Contracts.Captions;
+using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Transitions;
 
@@ -18,10 +20,14 @@ public enum CaptionOutcome
     NotReady,
     NoAudio,
     OtherJobOpen,
+
+    /// <summary>The cues go beyond the served trim, and so are meant for the one that is being made.</summary>
+    TrimUnfinished,
 }
 
 /// <param name="Cues">Includes those that were trimmed off.</param>
-public sealed record CaptionSummary(CaptionTrack Track, CaptionOrigin Origin, int Cues, DateTimeOffset UpdatedAt);
+/// <param name="IsServed">False for a track of the file that is being processed.</param>
+public sealed record CaptionSummary(CaptionTrack Track, CaptionOrigin Origin, int Cues, DateTimeOffset UpdatedAt, bool IsServed);
 
 /// <summary>Keeps the caption tracks of videos.</summary>
 public sealed class CaptionStore(LifecycleDatabase database)
@@ -31,24 +37,46 @@ public sealed class CaptionStore(LifecycleDatabase database)
 
     public Task<List<CaptionSummary>> ListAsync(Guid videoId, CancellationToken ct) =>
         database.Source.ListAsync(
-            "select language, label, origin, cardinality(starts), updated_at from captions where video_id = $1 order by language",
+            $"""
+            select language, label, origin, cardinality(starts), updated_at, source_key = {CaptionRows.ServedFile} from captions
+            where video_id = $1 and source_key in (select {CaptionRows.ServedFile}
+                union all select coalesce(j.source_key, '') from jobs j where j.video_id = $1 and {PendingEdits.IsPendingSql})
+            order by language
+            """,
             [videoId],
             row => new CaptionSummary(
                 new(row.GetString(0), row.GetString(1)),
                 CaptionRows.OriginOf(row.GetString(2)),
                 row.GetInt32(3),
-                row.GetFieldValue<DateTimeOffset>(4)
+                row.GetFieldValue<DateTimeOffset>(4),
+                row.GetBoolean(5)
             ),
             ct
         );
 
-    public async Task<StoredCaptions?> FindAsync(Guid videoId, string language, CancellationToken ct)
+    /// <param name="file">Default: the served one.</param>
+    public async Task<StoredCaptions?> FindAsync(Guid videoId, string language, CancellationToken ct, string? file = null)
     {
         await using var connection = await database.Source.OpenConnectionAsync(ct);
-        return await CaptionRows.FindAsync(connection, videoId, language, ct);
+        return await CaptionRows.FindAsync(connection, videoId, language, ct, file);
     }
 
-    /// <summary>Stores the owner's track. All cues are in the time of the served version.</summary>
+    /// <summary>Returns the served file's cues within which a trim would cut, in source time.</summary>
+    public async Task<List<(string Language, Cue Cue)>> DividedAsync(Guid videoId, SourceRange range, CancellationToken ct)
+    {
+        const int MaxPerTrack = 20;
+        await using var connection = await database.Source.OpenConnectionAsync(ct);
+        List<(string, Cue)> divided = [];
+        await foreach (var (track, _, cues) in CaptionRows.AllAsync(connection, videoId, ct))
+        {
+            divided.AddRange(cues.Where(cue => cue.IsDividedBy(range)).Take(MaxPerTrack).Select(cue => (track.Language, cue)));
+        }
+
+        return divided;
+    }
+
+    /// <summary>Stores the owner's track for the served version, or for another file that is being processed.</summary>
+    /// <param name="isCorrection">Whether the cues were made from the served ones, and so are for that version in any case.</param>
     /// <param name="label">Null keeps the owner's or the source's label, or else takes the language's name.</param>
     /// <param name="mayReplace">Gets the current cues, or null if there is no track.</param>
     /// <exception cref="StorageQuotaException">The track grows, and the account has no room.</exception>
@@ -58,7 +86,8 @@ public sealed class CaptionStore(LifecycleDatabase database)
         string? label,
         IReadOnlyList<Cue> cues,
         Func<IEnumerable<Cue>?, bool> mayReplace,
-        CancellationToken ct
+        CancellationToken ct,
+        bool isCorrection = false
     )
     {
         await using var transaction = await database.BeginAsync(ct);
@@ -68,21 +97,27 @@ public sealed class CaptionStore(LifecycleDatabase database)
             return (CaptionOutcome.UnknownVideo, []);
         }
 
-        var range = await transaction.RangeOfAsync(video, ct);
-        var old = await CaptionRows.FindAsync(connection, videoId, language, ct);
-        Cue[] stored = [.. cues.Replacing(old?.Cues ?? [], range)];
+        var pending = isCorrection ? null : await PendingEdits.FindAsync(transaction, videoId, ct);
+        var (file, range) = pending is { IsOpen: true, Kind: EditKind.Replace, Content: var next }
+            ? ((string?)(next.SourceKey ?? ""), next.Range)
+            : (null, await transaction.RangeOfAsync(video, ct));
+        var own = await CaptionRows.FindAsync(connection, videoId, language, ct, file);
+        var old = own ?? await CaptionRows.FindAsync(connection, videoId, language, ct);
+        Cue[] stored = [.. cues.Replacing(own?.Cues ?? [], range)];
         var bytes = CaptionRows.BytesOf(stored);
         var refusal =
             !mayReplace(old?.Cues.ShownIn(range)) ? CaptionOutcome.Changed
+            : pending is { IsOpen: true, Kind: EditKind.Trim } && cues.Any(cue => range.ToSource(cue.Start / 1000.0) >= range.End)
+                ? CaptionOutcome.TrimUnfinished
             : bytes > MaxTrackBytes ? CaptionOutcome.TooLarge
-            : await CaptionRows.RefusalAsync(connection, videoId, language, CaptionOrigin.Owner, ct);
+            : await CaptionRows.RefusalAsync(connection, videoId, language, CaptionOrigin.Owner, ct, file);
         if (refusal is { } outcome)
         {
             return (outcome, []);
         }
 
         label ??= old is { Origin: not CaptionOrigin.Automatic } ? old.Track.Label : LanguageTags.NameOf(language);
-        await CaptionRows.WriteAsync(connection, videoId, new(new(language, label), CaptionOrigin.Owner, stored), ct);
+        await CaptionRows.WriteAsync(connection, videoId, new(new(language, label), CaptionOrigin.Owner, stored), ct, file);
         await transaction.ContentChangedAsync(video, ct);
         await transaction.AuditAsync("video.set_captions", videoId, [("language", language)], ct);
         if (bytes > CaptionRows.BytesOf(old?.Cues ?? []))
@@ -94,7 +129,8 @@ public sealed class CaptionStore(LifecycleDatabase database)
         return (old is null ? CaptionOutcome.Created : CaptionOutcome.Done, stored.ShownIn(range));
     }
 
-    public async Task<CaptionOutcome> DeleteAsync(Guid videoId, string language, CancellationToken ct)
+    /// <param name="language">Null for all tracks, also those that are not extracted yet.</param>
+    public async Task<CaptionOutcome> DeleteAsync(Guid videoId, string? language, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         if (await transaction.LockVideoAsync(videoId, ct) is not { } video || !VideoLifecycle.IsVisible(video.State))
@@ -102,7 +138,8 @@ public sealed class CaptionStore(LifecycleDatabase database)
             return CaptionOutcome.UnknownVideo;
         }
 
-        if (!await CaptionRows.DeleteAsync(transaction.Connection, videoId, language, ct))
+        await PendingEdits.MarkEditedAsync(transaction, videoId, ct);
+        if (await CaptionRows.DeleteAsync(transaction.Connection, videoId, language ?? "*", ct) == 0 && language is not null)
         {
             return CaptionOutcome.UnknownTrack;
         }

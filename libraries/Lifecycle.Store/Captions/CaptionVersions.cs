@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Captions;
+using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Descriptions;
 
 namespace Lifecycle.Store.Captions;
@@ -6,43 +7,45 @@ namespace Lifecycle.Store.Captions;
 /// <summary>Makes a video's captions follow it to a new version.</summary>
 internal static class CaptionVersions
 {
-    /// <param name="video">As it was locked, with the previous version, or 0.</param>
-    public static async Task FollowAsync(LifecycleTransaction transaction, LockedVideo video, CancellationToken ct)
+    /// <summary>Makes the search find what the served version shows, and nothing else.</summary>
+    public static async Task IndexAsync(NpgsqlConnection connection, Guid videoId, CancellationToken ct)
     {
-        var connection = transaction.Connection;
-        var (range, isReplaced, languages) = await connection.FirstAsync(
-            $"""
-            select {ServedRange.Columns},
-                exists (select from video_versions where video_id = $1 and version = $2 and source_key is distinct from p.source_key),
-                array(select language from captions where video_id = $1)
-            from videos v join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1
-            """,
-            [video.Id, video.Version],
-            row => (ServedRange.Read(row, 0), row.GetBoolean(2), row.GetFieldValue<string[]>(3)),
-            ct
-        );
-        foreach (var language in languages)
+        await connection.ExecuteAsync("delete from spoken_words where video_id = $1", [videoId], ct);
+        await foreach (var captions in CaptionRows.AllAsync(connection, videoId, ct))
         {
-            var captions = (await CaptionRows.FindAsync(connection, video.Id, language, ct))!;
-            if (!isReplaced)
-            {
-                await CaptionRows.IndexAsync(connection, video.Id, captions, ct);
-            }
-            else if (captions.Origin == CaptionOrigin.Owner)
-            {
-                // The trim ends with its file, but the words that it hid must not return.
-                var shown = captions.Cues.ShownIn(await transaction.RangeOfAsync(video, ct));
-                await CaptionRows.WriteAsync(connection, video.Id, captions with { Cues = [.. shown.Replacing([], range)] }, ct);
-            }
-            else
-            {
-                await CaptionRows.DeleteAsync(connection, video.Id, language, ct); // it was made of the old file
-            }
+            await CaptionRows.IndexAsync(connection, videoId, captions, ct);
         }
+    }
 
-        if (isReplaced || video.Version == 0)
+    /// <summary>Copies the owner's tracks to a new file that has none in their languages. Words that a trim hid are left out.</summary>
+    /// <param name="video">With the version that is being replaced. Its row must still name the old file.</param>
+    public static async Task CarryOverAsync(
+        LifecycleTransaction transaction,
+        LockedVideo video,
+        string file,
+        SourceRange range,
+        CancellationToken ct
+    )
+    {
+        var (connection, old) = (transaction.Connection, await transaction.RangeOfAsync(video, ct));
+        await foreach (var captions in CaptionRows.AllAsync(connection, video.Id, ct))
         {
-            await CaptionJobs.SourcePublishedAsync(transaction, video, ct);
+            if (
+                captions.Origin == CaptionOrigin.Owner
+                && await CaptionRows.FindAsync(connection, video.Id, captions.Track.Language, ct, file) is null
+            )
+            {
+                await CaptionRows.WriteAsync(
+                    connection,
+                    video.Id,
+                    captions with
+                    {
+                        Cues = [.. captions.Cues.ShownIn(old).Replacing([], range)],
+                    },
+                    ct,
+                    file
+                );
+            }
         }
     }
 }

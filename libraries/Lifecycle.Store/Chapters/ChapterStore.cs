@@ -55,28 +55,36 @@ public sealed class ChapterStore(LifecycleDatabase database)
         return true;
     }
 
-    /// <summary>
-    /// If a job's version has another file, keeps chapters and timestamps where viewers saw them, and drops chapters that were trimmed off.
-    /// Must run before the video's row names the new file.
-    /// </summary>
-    /// <param name="video">With the version that is being replaced.</param>
-    internal static async Task CarryOverAsync(LifecycleTransaction transaction, LockedVideo video, Guid jobId, CancellationToken ct)
+    /// <summary>Sets the seconds that are added to the description's timestamps in the served version.</summary>
+    /// <returns>False if clients cannot see the video.</returns>
+    public async Task<bool> ShiftDescriptionAsync(Guid videoId, double shift, CancellationToken ct)
     {
-        var connection = transaction.Connection;
-        var newStart = await connection.ScalarAsync<double?>(
-            "select j.range_start from jobs j, videos v where v.id = $1 and j.id = $2 and j.source_key is distinct from v.source_key",
-            [video.Id, jobId],
+        await using var transaction = await database.BeginAsync(ct);
+        if (await transaction.LockVideoAsync(videoId, ct) is not { } video || !VideoLifecycle.IsVisible(video.State))
+        {
+            return false;
+        }
+
+        var start = (await transaction.RangeOfAsync(video, ct)).ToSource(shift);
+        await transaction.Connection.ExecuteAsync("update videos set description_start = $2 where id = $1", [videoId, start], ct);
+        await transaction.ContentChangedAsync(video, ct);
+        await transaction.AuditAsync("video.update", videoId, [("description_shift", $"{shift}")], ct);
+        await transaction.CommitAsync(ct);
+        return true;
+    }
+
+    /// <summary>Keeps chapters and timestamps where viewers saw them in another file, without those that were trimmed off.</summary>
+    /// <param name="video">With the version that is being replaced.</param>
+    /// <param name="start">Where the new version begins in its file.</param>
+    internal static async Task CarryOverAsync(NpgsqlConnection connection, LockedVideo video, double start, CancellationToken ct)
+    {
+        var old = (await connection.FirstAsync(Select, [video.Id, video.Version], Map, ct))!;
+        var shown = old.Custom is null ? null : VideoChapter.Within(old.Range, old.Custom);
+        await connection.ExecuteAsync(
+            "update videos set chapters = $2::jsonb, description_start = description_start + $3 where id = $1",
+            [video.Id, Write(shown?.Select(each => each with { Start = each.Start + start })), start - old.Range.Start],
             ct
         );
-        if (newStart is { } start && await connection.FirstAsync(Select, [video.Id, video.Version], Map, ct) is { } old)
-        {
-            var shown = old.Custom is null ? null : VideoChapter.Within(old.Range, old.Custom);
-            await connection.ExecuteAsync(
-                "update videos set chapters = $2::jsonb, description_start = description_start + $3 where id = $1",
-                [video.Id, Write(shown?.Select(each => each with { Start = each.Start + start })), start - old.Range.Start],
-                ct
-            );
-        }
     }
 
     /// <summary>Replaces the chapters within a trim, and keeps the others for when it is undone.</summary>

@@ -30,6 +30,9 @@ internal static class EditedObjects
                 from video_sources s where s.video_id = $1 and ({IsRead} or {HasKeptVersion})
             union all select poster ->> 'key', (poster ->> 'bytes')::bigint, poster ->> 'sha256', true
                 from videos where id = $1 and poster is not null
+            union all select kept ->> 'key', (kept ->> 'bytes')::bigint, kept ->> 'sha256', {IsRead}
+                from video_sources s, jsonb_extract_path(to_jsonb(s), 'poster') kept -- a backup before an upgrade has no such column
+                where s.video_id = $1 and kept ? 'key' and ({IsRead} or {HasKeptVersion})
             union all select key, 0, null, false from poster_uploads where video_id = $1 and until > now()
             union all select source_key, 0, null, false from videos where replaces = $1 and state in ('UPLOADING', 'COMPLETING')
             union all select key #>> array[]::text[], 0, null, false
@@ -45,8 +48,9 @@ internal static class EditedObjects
     public static Task ForgetUnusedAsync(NpgsqlConnection connection, Guid videoId, bool isDeleted, CancellationToken ct) =>
         connection.ExecuteAsync(
             $"""
-            with abandoned as (delete from poster_uploads where video_id = $1 and until <= now())
-            delete from video_sources s where s.video_id = $1 and ($2 or not ({IsRead} or {HasKeptVersion}))
+            with abandoned as (delete from poster_uploads where video_id = $1 and until <= now()),
+            unused as (delete from video_sources s where s.video_id = $1 and ($2 or not ({IsRead} or {HasKeptVersion})) returning *)
+            delete from captions where video_id = $1 and source_key in (select coalesce(source_key, '') from unused)
             """,
             [videoId, isDeleted],
             ct

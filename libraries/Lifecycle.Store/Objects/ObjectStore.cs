@@ -225,12 +225,12 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
         return true;
     }
 
-    /// <summary>Appends an object to a stream.</summary>
+    /// <summary>Appends an object to a stream, up to and including byte <paramref name="last"/>.</summary>
     /// <returns>False if the object does not exist.</returns>
     /// <exception cref="TimeoutException">The store sent nothing for <see cref="ReadTimeout"/>.</exception>
-    public async Task<bool> CopyToAsync(string key, Stream target, CancellationToken ct)
+    public async Task<bool> CopyToAsync(string key, Stream target, CancellationToken ct, long? last = null)
     {
-        if (await OpenReadAsync(key, 0, ct) is not { } source)
+        if (await OpenReadAsync(key, 0, last, ct) is not { } source)
         {
             return false;
         }

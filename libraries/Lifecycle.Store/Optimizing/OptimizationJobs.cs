@@ -1,4 +1,3 @@
-using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Versions;
@@ -14,10 +13,12 @@ public sealed record OptimizationPolicy(long? MinViews, TimeSpan Delay);
 /// <summary>Starts the jobs that make optimised versions (ADR 56).</summary>
 public sealed class OptimizationJobs(LifecycleDatabase database)
 {
-    /// <summary>SQL: whether the content of video <c>v</c> was never tried, and no edit of its owner is unfinished or has failed.</summary>
+    /// <summary>SQL: whether the content of video <c>v</c> was never tried, and no repair or edit is unfinished or has failed.</summary>
     private const string IsUntried = $"""
-        v.state = 'READY' and not exists (select from optimizations o where o.video_id = v.id and v.version in (o.version, o.first_version))
-        and not exists (select from jobs j where j.video_id = v.id and {VersionJobs.IsPendingSql})
+        v.state = 'READY' and not exists (
+            select from optimizations o where o.video_id = v.id and o.is_attempt and o.first_version = {SameContent.FirstVersionSql})
+        and not exists (select from video_versions p where p.video_id = v.id and p.version = v.version and p.needs_repair)
+        and not exists (select from jobs j where j.video_id = v.id and {PendingEdits.IsPendingSql})
         """;
 
     private const string IsSettled =
@@ -36,13 +37,16 @@ public sealed class OptimizationJobs(LifecycleDatabase database)
             return refusal;
         }
 
-        var pending = await VersionJobs.PendingAsync(transaction, videoId, ct);
-        if (pending is { Kind: not EditKind.Optimize })
+        var pending = await PendingEdits.FindAsync(transaction, videoId, ct);
+        if (pending is { Kind: > EditKind.Repair })
         {
             return EditOutcome.Busy;
         }
 
-        if (pending is not { IsOpen: true } || await transaction.Connection.ExecuteAsync(Adopt, [pending.JobId, normalizes], ct) == 0)
+        if (
+            pending is not { IsOpen: true, Kind: EditKind.Optimize }
+            || await transaction.Connection.ExecuteAsync(Adopt, [pending.JobId, normalizes], ct) == 0
+        )
         {
             await StartAsync(transaction, video!, isRequested: true, normalizes, ct);
         }
@@ -97,30 +101,19 @@ public sealed class OptimizationJobs(LifecycleDatabase database)
         CancellationToken ct
     )
     {
-        var content = await transaction.Connection.FirstAsync(
-            $"select p.source_key, {ServedRange.Columns} from video_versions p where p.video_id = $1 and p.version = $2",
-            [video.Id, video.Version],
-            row => new VersionContent(row.GetNullable<string>(0), ServedRange.Read(row, 1)),
-            ct
-        );
         NewJob job = new(JobKind.Optimize, 0, Priority: isRequested ? 1 : 0);
-        var jobId = await VersionJobs.StartAsync(transaction, video, EditKind.Optimize, content!, ct, job);
+        var jobId = await SameContent.StartAsync(transaction, video, EditKind.Optimize, job, ct);
 
         // The plan task encodes samples, so it needs the slots of an AV1 chunk, and a worker with that encoder if the pool has one.
         await transaction.Connection.ExecuteAsync(
             """
             with task as (
                 update tasks set slots = 2, needs = needs
-                    || array(select 'libsvtav1' from workers where 'libsvtav1' = any(encoders) and last_seen > now() - $5 limit 1)
+                    || array(select 'libsvtav1' from workers where 'libsvtav1' = any(encoders) and last_seen > now() - $4 limit 1)
                 where job_id = $1)
-            insert into optimizations (job_id, video_id, version, first_version, first_bytes, is_requested, normalizes)
-            select $1, v.id, j.version, coalesce(f.first_version, v.version),
-                coalesce(f.first_bytes, (select sum(bytes::bigint) from jsonb_path_query(p.catalogue, 'strict $.**.bytes') bytes), 0), $3,
-                coalesce($4::boolean, (select normalizes from optimizations where video_id = v.id order by version desc limit 1))
-            from jobs j join videos v on v.id = j.video_id join video_versions p on p.video_id = v.id and p.version = v.version
-            left join optimizations f on f.video_id = v.id and f.version = v.version where j.id = $1 and v.id = $2
+            update optimizations set is_requested = $2, normalizes = coalesce($3::boolean, normalizes) where job_id = $1
             """,
-            [jobId, video.Id, isRequested, normalizes, WorkerRegistry.OfflineAfter],
+            [jobId, isRequested, normalizes, WorkerRegistry.OfflineAfter],
             ct
         );
     }

@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Tasks;
+using Lifecycle.Store.Versions;
 
 namespace Lifecycle.Store.Optimizing;
 
@@ -15,16 +16,12 @@ public sealed record OptimizationInput(FinishedVersion Served, bool? Normalizes,
 /// <summary>Reads optimisations for their owners and their tasks.</summary>
 public sealed class OptimizationStore(LifecycleDatabase database)
 {
-    /// <summary>SQL: the unoptimised version with the content that video <c>v</c> serves.</summary>
-    private const string FirstVersion =
-        "coalesce((select f.first_version from optimizations f where f.video_id = v.id and f.version = v.version), v.version)";
-
     public Task<OptimizationDetails?> FindAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync(
             $"""
             select o.job_id, o.normalizes, o.reason, p.catalogue ->> 'optimization'
             from videos v join video_versions p on p.video_id = v.id and p.version = v.version
-            left join optimizations o on o.video_id = v.id and o.first_version = {FirstVersion}
+            left join optimizations o on o.video_id = v.id and o.is_attempt and o.first_version = {SameContent.FirstVersionSql}
             where v.id = $1 order by o.version desc limit 1
             """,
             [videoId],

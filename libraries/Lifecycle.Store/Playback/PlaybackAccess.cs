@@ -55,7 +55,7 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, TimeProvider t
         && claims.Allow(media, time.GetUtcNow(), request.HttpContext.Connection.RemoteIpAddress, request.Headers.Referer)
             ? caller with
             {
-                Grant = new(token, claims.MaxHeight, claims.Download == true),
+                Grant = new(token, claims.MaxHeight, claims.Download == true) { IssuedAt = claims.IssuedAt },
             }
             : caller;
 

@@ -24,7 +24,13 @@ public sealed record PlaybackClaims(
     [property: JsonConverter(typeof(OneOrMany))] IReadOnlyList<string>? Referrer = null,
     bool? Download = null,
     bool? WhileInternal = null
-);
+)
+{
+    /// <summary>When it was issued. Any JSON is accepted, because customers' tokens are valid whatever they have here.</summary>
+    public JsonElement? Iat { get; init; }
+
+    internal double? IssuedAt => Iat is { ValueKind: JsonValueKind.Number } time && time.TryGetDouble(out var seconds) ? seconds : null;
+}
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
@@ -51,6 +57,13 @@ public static class PlaybackToken
     private static readonly SearchValues<char> _characters = SearchValues.Create(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_."
     );
+
+    /// <summary>Adds the time of issue, unless the token has no room for it.</summary>
+    public static string Sign(PlaybackClaims claims, Guid keyId, ECDsa key, DateTimeOffset now) =>
+        Sign(claims with { Iat = JsonElement.Parse($"{now.ToUnixTimeMilliseconds() / 1000m}") }, keyId, key)
+            is { Length: <= MaxLength } token
+            ? token
+            : Sign(claims, keyId, key);
 
     public static string Sign(PlaybackClaims claims, Guid keyId, ECDsa key)
     {

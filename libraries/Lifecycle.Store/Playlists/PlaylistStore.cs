@@ -83,7 +83,8 @@ public sealed class PlaylistStore(LifecycleDatabase database)
     internal static Task TransferAsync(LifecycleTransaction transaction, Guid from, Guid to, CancellationToken ct) =>
         transaction.Connection.ExecuteAsync(
             """
-            with revoked as (delete from signing_keys k using share_links s where s.id = k.id and k.owner_id = $1 and s.channel_id is null)
+            with revoked as (delete from signing_keys k using share_links s where s.id = k.id and k.owner_id = $1 and s.channel_id is null),
+            detached as (update channels set playlist_id = null where owner_id = $1 and playlist_id is not null)
             update playlists set owner_id = $2 where owner_id = $1
             """,
             [from, to],

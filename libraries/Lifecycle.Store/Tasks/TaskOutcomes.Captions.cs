@@ -9,11 +9,11 @@ namespace Lifecycle.Store.Tasks;
 public sealed partial class TaskOutcomes
 {
     /// <summary>Keeps the cues of one piece of audio and releases the task, so that more urgent work runs before the next piece.</summary>
-    /// <param name="doneUntil">The end of the piece, in milliseconds of the source.</param>
+    /// <param name="piece">In milliseconds of the source. If it does not continue the earlier ones, it replaces them.</param>
     public Task<RunEnd> CompletePieceAsync(
         ClaimedTask task,
         IReadOnlyList<Cue> cues,
-        int doneUntil,
+        (int Start, int End) piece,
         double progress,
         CancellationToken ct
     ) =>
@@ -24,10 +24,17 @@ public sealed partial class TaskOutcomes
                 await WriteEndAsync(run, TaskTrigger.Preempted, TimeSpan.Zero, null, null, ct);
                 await run.Transaction.Connection.ExecuteAsync(
                     """
+                    update caption_jobs set done_from = $2, starts = '{}', ends = '{}', texts = '{}' where job_id = $1 and done_until <> $2
+                    """,
+                    [task.JobId, piece.Start],
+                    ct
+                );
+                await run.Transaction.Connection.ExecuteAsync(
+                    """
                     with shown as (update tasks set progress = $2 where job_id = $1)
                     update caption_jobs set done_until = $3, starts = starts || $4, ends = ends || $5, texts = texts || $6 where job_id = $1
                     """,
-                    [task.JobId, (float)progress, doneUntil, .. CaptionRows.ArraysOf(cues)],
+                    [task.JobId, (float)progress, piece.End, .. CaptionRows.ArraysOf(cues)],
                     ct
                 );
                 await run.Transaction.PermitAsync(run.Job, 1, ct);

@@ -15,9 +15,6 @@ public enum RunEnd
     LeaseLost,
 }
 
-/// <summary>The documents of a finished version, as JSON.</summary>
-public sealed record FinishedVersion(string Catalogue, string Conformance, string Media);
-
 /// <summary>
 /// Ends runs. Fan-in is derived from the task rows under the job's lock, never from a counter, so it is correct in any order and after any
 /// crash.
@@ -122,8 +119,8 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                 await run.Transaction.Connection.ExecuteAsync(
                     $"""
                     with stored as (
-                        insert into video_versions (video_id, version, catalogue, conformance, media, summary)
-                        select $1, $2, p.catalogue, $4::jsonb, $5::jsonb, {ServedVersion.SummarySql}
+                        insert into video_versions (video_id, version, catalogue, conformance, media, summary, needs_repair)
+                        select $1, $2, p.catalogue, $4::jsonb, $5::jsonb, {ServedVersion.SummarySql}, {RepairJobs.IsNeededSql}
                         from (select $3::jsonb as catalogue) p),
                     replaced as (delete from early_segments where job_id = $6),
                     fulfilled as (delete from outlines where job_id = $6)
@@ -132,12 +129,12 @@ public sealed partial class TaskOutcomes(LifecycleDatabase database, JobDependen
                     [task.VideoId, task.Version, version.Catalogue, version.Conformance, version.Media, task.JobId],
                     ct
                 );
-                if (run.Video.Version > 0)
-                {
-                    await VersionSwitch.CompleteAsync(run.Transaction, run.Video, task.JobId, ct);
-                }
-
-                await CaptionVersions.FollowAsync(run.Transaction, run.Video, ct);
+                await (
+                    run.Video.Version > 0
+                        ? VersionSwitch.CompleteAsync(run.Transaction, run.Video, task.JobId, ct)
+                        : CaptionJobs.SourcePublishedAsync(run.Transaction, run.Video, ct)
+                );
+                await CaptionVersions.IndexAsync(run.Transaction.Connection, task.VideoId, ct);
             },
             ct
         );

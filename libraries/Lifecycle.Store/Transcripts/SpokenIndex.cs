@@ -19,7 +19,7 @@ internal static class SpokenIndex
     /// <summary>A tsvector holds at most 1 MB of different words.</summary>
     private const int MaxVocabularyBytes = 500_000;
 
-    public static Task RemoveAsync(NpgsqlConnection connection, Guid videoId, string language, CancellationToken ct) =>
+    private static Task RemoveAsync(NpgsqlConnection connection, Guid videoId, string language, CancellationToken ct) =>
         connection.ExecuteAsync("delete from spoken_words where video_id = $1 and language = $2", [videoId, language], ct);
 
     /// <param name="shown">The cues of the served version.</param>

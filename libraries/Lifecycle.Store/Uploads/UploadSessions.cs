@@ -1,6 +1,7 @@
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Transitions;
+using Lifecycle.Store.Versions;
 using Lifecycle.Store.Webhooks;
 
 namespace Lifecycle.Store.Uploads;
@@ -19,6 +20,7 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
             s.expires_at, coalesce(r.state, v.state), v.upload_token, v.s3_upload_id, v.replaces
         from upload_sessions s join videos v on v.id = s.video_id
         left join videos r on r.id = v.replaces and v.state = 'DELETED' and r.owner_id = s.owner_id
+            and not {VersionJobs.ReplacedNothingSql}
         where coalesce(r.state, v.state) not in ('ABORTING', 'DELETED')
         """;
 

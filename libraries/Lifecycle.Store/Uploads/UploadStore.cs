@@ -53,6 +53,10 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
         await database.Source.ScalarAsync<string>("select source_key from videos where id = $1", [videoId], ct)
         ?? ObjectKeys.Source(videoId);
 
+    /// <summary>Whether a finished upload was meant as a video's new file, and will never become that.</summary>
+    public Task<bool> HasReplacedNothingAsync(Guid videoId, CancellationToken ct) =>
+        database.Source.ScalarAsync<bool>($"select {VersionJobs.ReplacedNothingSql} from videos v where id = $1", [videoId], ct);
+
     /// <summary>Refuses a form that cannot fit before its transfer. The exact size is checked when it has arrived.</summary>
     /// <exception cref="StorageQuotaException">The account has no room.</exception>
     public async Task CheckRoomAsync(Guid? ownerId, long? formBytes, CancellationToken ct)
@@ -136,11 +140,14 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
         if (use?.Replaces is { } replaced)
         {
             await transaction.Connection.ExecuteAsync(
-                "update videos set replaces = $2, source_key = $3 where id = $1",
-                [videoId, replaced, ObjectKeys.Upload(videoId, replaced)],
+                """
+                update videos set replaces = $2, source_key = $3, removes_older = (select removes_older from upload_tokens where id = $4)
+                where id = $1
+                """,
+                [videoId, replaced, ObjectKeys.Upload(videoId, replaced), use.TokenId],
                 ct
             );
-            await VersionJobs.MarkEditedAsync(transaction, replaced, ct);
+            await PendingEdits.MarkEditedAsync(transaction, replaced, ct);
         }
 
         await transaction.CommitAsync(ct);
@@ -274,9 +281,9 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
             {
                 await JobStore.InsertAsync(transaction, video, JobTrigger.Created, new(JobKind.Ingest, Version: 1), ct);
             }
-            else if (!await VersionJobs.HandOverAsync(transaction, video, replaced, ct))
+            else
             {
-                outcome = TransitionOutcome.Missing;
+                await VersionJobs.HandOverAsync(transaction, video, replaced, ct);
             }
 
             if (

@@ -1,5 +1,6 @@
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Transitions;
+using Lifecycle.Store.Versions;
 
 namespace Lifecycle.Store.Uploads;
 
@@ -57,6 +58,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
         long maxBytes,
         UploadFields fields,
         Guid? replaces,
+        bool removesOlder,
         TimeSpan life,
         int most,
         CancellationToken ct
@@ -67,8 +69,8 @@ public sealed class UploadTokens(LifecycleDatabase database)
         var token = await transaction.Connection.FirstAsync(
             $"""
             insert into upload_tokens as t (
-                id, owner_id, hash, max_bytes, title, visibility, expires_at, kept_until, description, tags, replaces)
-            select $1, u.id, $3, $4, $5, $6, now() + $7, now() + $7, $9, $10, $11::uuid from users u
+                id, owner_id, hash, max_bytes, title, visibility, expires_at, kept_until, description, tags, replaces, removes_older)
+            select $1, u.id, $3, $4, $5, $6, now() + $7, now() + $7, $9, $10, $11::uuid, $12 from users u
             where u.id = $2 and {MayUpload}
             and (select count(*) from (select from upload_tokens o where o.owner_id = u.id and o.expires_at > now() limit $8) open) < $8
             returning {Columns}
@@ -85,6 +87,7 @@ public sealed class UploadTokens(LifecycleDatabase database)
                 fields.Description,
                 fields.Tags?.ToArray(),
                 replaces,
+                removesOlder,
             ],
             Map,
             ct
@@ -130,9 +133,9 @@ public sealed class UploadTokens(LifecycleDatabase database)
     /// <returns>Null if there is none.</returns>
     public Task<KeyResult?> FindVideoAsync(Guid tokenId, CancellationToken ct) =>
         database.Source.FirstAsync(
-            """
+            $"""
             select v.source_sha256, v.source_xxh128, v.id from videos v join upload_tokens t on t.video_id = v.id
-            where t.id = $1 and v.state not in ('UPLOADING', 'COMPLETING', 'ABORTING')
+            where t.id = $1 and v.state not in ('UPLOADING', 'COMPLETING', 'ABORTING') and not {VersionJobs.ReplacedNothingSql}
             """,
             [tokenId],
             row => new KeyResult(KeyOutcome.Answered, row.GetGuid(2), SourceHashes.Map(row)),

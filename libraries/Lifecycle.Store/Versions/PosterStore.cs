@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Transitions;
@@ -11,9 +12,13 @@ namespace Lifecycle.Store.Versions;
 /// <param name="Seconds">The position in that version.</param>
 public sealed record PosterFrame(int Version, double Seconds);
 
-/// <summary>Stores the poster that an owner chose. It belongs to the video, not to a version.</summary>
+/// <summary>Stores the poster that an owner chose. It belongs to the served file, not to a version.</summary>
 public sealed class PosterStore(LifecycleDatabase database, ObjectStore objects)
 {
+    /// <summary>SQL: the poster of video <c>v</c> as JSON, unless it is a frame that version <c>p</c> does not show.</summary>
+    internal const string ShownSql =
+        "case when v.poster_at < p.range_start or v.poster_at >= p.range_end then null else v.poster::text end";
+
     /// <param name="frame"><see langword="null"/> for an uploaded image.</param>
     /// <returns>NotAllowed if the frame's version was replaced meanwhile, or the object took too long to write.</returns>
     /// <exception cref="StorageQuotaException">The account has no room.</exception>
@@ -34,6 +39,15 @@ public sealed class PosterStore(LifecycleDatabase database, ObjectStore objects)
     /// <summary>Returns to the poster that the encoding chose.</summary>
     public Task<TransitionOutcome> ResetAsync(Guid videoId, CancellationToken ct) => ChangeAsync(videoId, null, null, ct);
 
+    /// <summary>Takes a lost poster from the served file, or from one that a job still reads.</summary>
+    public async Task<bool> ForgetAsync(Guid videoId, string key, CancellationToken ct)
+    {
+        const string OfOthers = "update video_sources set poster = null where video_id = $1 and poster ->> 'key' = $2";
+        return await database.Source.ScalarAsync<bool>("select poster ->> 'key' = $2 from videos where id = $1", [videoId, key], ct)
+            ? await ResetAsync(videoId, ct) == TransitionOutcome.Moved
+            : await database.Source.ExecuteAsync(OfOthers, [videoId, key], ct) > 0;
+    }
+
     /// <summary>Keeps object cleanup away until before the later of the two sweeps, which removes the object after a crash.</summary>
     private async Task<bool> ReserveAsync(Guid videoId, StoredObject poster, CancellationToken ct)
     {
@@ -43,7 +57,7 @@ public sealed class PosterStore(LifecycleDatabase database, ObjectStore objects)
             return false;
         }
 
-        await VersionJobs.MarkEditedAsync(transaction, videoId, ct);
+        await PendingEdits.MarkEditedAsync(transaction, videoId, ct);
         await transaction.Connection.ExecuteAsync(
             "insert into poster_uploads (video_id, key, until) values ($1, $2, now() + interval '5 minutes')",
             [videoId, poster.Key],
@@ -73,7 +87,12 @@ public sealed class PosterStore(LifecycleDatabase database, ObjectStore objects)
         }
 
         var changed = await transaction.Connection.ExecuteAsync(
-            "update videos set poster = $2::jsonb, poster_at = $3 where id = $1 and poster is distinct from $2::jsonb",
+            """
+            with copies as ( -- a removed image must not return with an earlier file
+                update video_sources set poster = null
+                where video_id = $1 and $2::jsonb is null and poster = (select poster from videos where id = $1))
+            update videos set poster = $2::jsonb, poster_at = $3 where id = $1 and poster is distinct from $2::jsonb
+            """,
             [
                 videoId,
                 poster is null ? null : JsonSerializer.Serialize(poster, MediaJson.Default.StoredObject),

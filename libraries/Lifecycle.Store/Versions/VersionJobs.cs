@@ -1,15 +1,8 @@
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Jobs;
-using Lifecycle.Store.Objects;
 using Lifecycle.Store.Transitions;
 
 namespace Lifecycle.Store.Versions;
-
-/// <param name="SourceKey"><see langword="null"/> for the first upload.</param>
-internal sealed record VersionContent(string? SourceKey, SourceRange Range);
-
-/// <summary>The job of a version that can still be published: it is open, or it failed and can be replayed.</summary>
-internal sealed record PendingEdit(Guid JobId, int Version, EditKind Kind, bool IsOpen, VersionContent Content);
 
 /// <summary>
 /// Starts the jobs that make later versions of READY videos (ADR 50). Such a job changes nothing before its last transaction. A
@@ -17,25 +10,11 @@ internal sealed record PendingEdit(Guid JobId, int Version, EditKind Kind, bool 
 /// </summary>
 internal static class VersionJobs
 {
-    /// <summary>SQL: whether job <c>j</c> makes a version that can still be published.</summary>
-    public const string IsPendingSql = $"(j.kind = 'ingest' or j.edit is not null) and {ObjectReferences.KeepsResultsSql}";
-
-    public static Task<PendingEdit?> PendingAsync(LifecycleTransaction transaction, Guid videoId, CancellationToken ct) =>
-        transaction.Connection.FirstAsync(
-            $"""
-            select j.id, j.version, j.edit, j.state <> 'failed', j.source_key, j.range_start, j.range_end
-            from jobs j where j.video_id = $1 and {IsPendingSql} order by j.sequence desc
-            """,
-            [videoId],
-            row => new PendingEdit(
-                row.GetGuid(0),
-                row.GetInt32(1),
-                EditKinds.Of(row.GetNullable<string>(2)),
-                row.GetBoolean(3),
-                new(row.GetNullable<string>(4), new(row.GetDouble(5), row.GetNullable<double?>(6)))
-            ),
-            ct
-        );
+    /// <summary>SQL: whether the finished upload <c>v</c> was meant as a new file, but its version was cancelled or never begun.</summary>
+    public const string ReplacedNothingSql = """
+        (v.replaces is not null and not exists (
+            select from jobs j where j.video_id = v.replaces and j.source_key = v.source_key and j.state <> 'cancelled'))
+        """;
 
     /// <summary>Starts a version in place of the pending one.</summary>
     /// <param name="job">Gives the kind and the priority. Default: an ingest job.</param>
@@ -50,7 +29,7 @@ internal static class VersionJobs
     )
     {
         await DiscardAsync(transaction, video, ct);
-        await MarkEditedAsync(transaction, video.Id, ct);
+        await PendingEdits.MarkEditedAsync(transaction, video.Id, ct);
         var version = await transaction.Connection.ScalarAsync<int>(
             "select greatest(max(version), $2) + 1 from jobs where video_id = $1",
             [video.Id, video.Version],
@@ -58,13 +37,21 @@ internal static class VersionJobs
         );
         job ??= new(JobKind.Ingest, 0);
         job = job with { Version = version, Edit = (kind, content.SourceKey, content.Range) };
-        return await JobStore.InsertAsync(transaction, video, JobTrigger.Created, job, ct);
+        var jobId = await JobStore.InsertAsync(transaction, video, JobTrigger.Created, job, ct);
+        if (kind is not (EditKind.Optimize or EditKind.Encode))
+        {
+            await BaseVersions.ChooseAsync(transaction, video, jobId, ct);
+        }
+
+        return jobId;
     }
 
     /// <summary>Cancels the pending version. A failed one loses its dead letter, because a replay would undo later edits.</summary>
     public static async Task DiscardAsync(LifecycleTransaction transaction, LockedVideo video, CancellationToken ct)
     {
-        while (await PendingAsync(transaction, video.Id, ct) is { } edit && await transaction.LockJobAsync(edit.JobId, ct) is { } job)
+        while (
+            await PendingEdits.FindAsync(transaction, video.Id, ct) is { } edit && await transaction.LockJobAsync(edit.JobId, ct) is { } job
+        )
         {
             TaskFailure failure = new(FailureCategory.Cancelled, "The version is no longer wanted.", null, IsPermanent: true);
             await transaction.MoveAsync(job, video, JobTrigger.Cancelled, failure, ct);
@@ -74,27 +61,15 @@ internal static class VersionJobs
         }
     }
 
-    /// <summary>Must be committed before an edit writes an object. Only then does object cleanup look for its references.</summary>
-    public static Task MarkEditedAsync(LifecycleTransaction transaction, Guid videoId, CancellationToken ct) =>
-        transaction.Connection.ExecuteAsync(
-            """
-            with marked as (update videos set is_edited = true where id = $1 and not is_edited returning *)
-            insert into video_sources (video_id, file_name, bytes, sha256)
-            select id, file_name, coalesce(source_bytes, 0), source_sha256 from marked
-            """,
-            [videoId],
-            ct
-        );
-
     /// <summary>Makes a finished upload the source of a new version of the video that it replaces.</summary>
-    /// <returns>False if that video was deleted or given to another account meanwhile. Object cleanup then removes the file.</returns>
-    public static async Task<bool> HandOverAsync(LifecycleTransaction transaction, LockedVideo upload, Guid videoId, CancellationToken ct)
+    /// <remarks>If that video was deleted or given to another account meanwhile, object cleanup removes the file.</remarks>
+    public static async Task HandOverAsync(LifecycleTransaction transaction, LockedVideo upload, Guid videoId, CancellationToken ct)
     {
         var video = await transaction.LockVideoAsync(videoId, ct);
         await transaction.SweepAsync(videoId, ct);
         if (video is not { State: VideoState.Ready } || video.OwnerId != upload.OwnerId)
         {
-            return false;
+            return;
         }
 
         // The file counts from this transaction, because the quota cannot wait for a listing.
@@ -109,13 +84,32 @@ internal static class VersionJobs
             [videoId, upload.Id],
             ct
         );
-        await StartAsync(transaction, video, EditKind.Replace, new(key, SourceRange.Whole), ct);
+        // Captions that were sent for a file that has failed, or was the wrong one, are for its successor.
+        await transaction.Connection.ExecuteAsync(
+            """
+            update captions c set source_key = $3 from video_sources s
+            where c.video_id = $1 and c.source_key = $2 and s.video_id = $1 and s.source_key = $2 and not s.was_served
+            """,
+            [
+                videoId,
+                await PendingEdits.FindAsync(transaction, videoId, ct) is { Kind: EditKind.Replace } pending
+                    ? pending.Content.SourceKey
+                    : null,
+                key,
+            ],
+            ct
+        );
+        var jobId = await StartAsync(transaction, video, EditKind.Replace, new(key, SourceRange.Whole), ct);
+        await transaction.Connection.ExecuteAsync(
+            "update jobs set removes_older = (select removes_older from videos where id = $2) where id = $1",
+            [jobId, upload.Id],
+            ct
+        );
         if (upload.OwnerId is { } issuer && transaction.Actor is { UserId: null })
         {
             transaction.ActingAs(issuer);
         }
 
         await transaction.AuditAsync("video.replace", videoId, [("upload", $"{upload.Id}")], ct);
-        return true;
     }
 }

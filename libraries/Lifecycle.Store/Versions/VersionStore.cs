@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Limiting;
 
 namespace Lifecycle.Store.Versions;
@@ -19,7 +20,7 @@ public enum EditOutcome
     Busy,
     OutsideSource,
 
-    /// <summary>The served version is the optimised form of the requested one.</summary>
+    /// <summary>The served version is the optimised or repaired form of the requested one.</summary>
     Optimized,
 }
 
@@ -56,7 +57,7 @@ public sealed class VersionStore(LifecycleDatabase database)
                     p.created_at, p.played_until, null::uuid, p.source_key
                 from video_versions p where p.video_id = v.id and (p.version = v.version or p.played_until is not null)
                 union all select j.version, j.range_start, j.range_end, null, null, j.created_at, null, j.id, j.source_key
-                from jobs j where j.video_id = v.id and {VersionJobs.IsPendingSql}) a
+                from jobs j where j.video_id = v.id and {PendingEdits.IsPendingSql}) a
             left join video_sources s on s.video_id = v.id and s.source_key is not distinct from a.source_key
             where v.id = $1 order by a.version desc
             """,
@@ -83,12 +84,15 @@ public sealed class VersionStore(LifecycleDatabase database)
     }
 
     /// <param name="range">An end beyond the source stands for its end.</param>
-    /// <exception cref="StorageQuotaException">The account has no room.</exception>
-    public Task<EditOutcome> TrimAsync(Guid videoId, SourceRange range, CancellationToken ct) => EditAsync(videoId, null, range, ct);
+    /// <param name="removesOlder">Whether replaced versions and older outputs are removed as soon as the trim is served.</param>
+    /// <exception cref="StorageQuotaException">A trim is undone, and the account has no room.</exception>
+    public Task<EditOutcome> TrimAsync(Guid videoId, SourceRange range, bool removesOlder, CancellationToken ct) =>
+        EditAsync(videoId, null, range, removesOlder, ct);
 
     /// <summary>Publishes the file and range of a replaced version again, under a new number.</summary>
     /// <exception cref="StorageQuotaException">The account has no room.</exception>
-    public Task<EditOutcome> RestoreAsync(Guid videoId, int version, CancellationToken ct) => EditAsync(videoId, version, null, ct);
+    public Task<EditOutcome> RestoreAsync(Guid videoId, int version, CancellationToken ct) =>
+        EditAsync(videoId, version, null, removesOlder: false, ct);
 
     /// <summary>Encodes what is served again, unless a version is being made anyway. An optimised one would reuse it.</summary>
     public async Task<EditOutcome> EncodeAgainAsync(Guid videoId, CancellationToken ct)
@@ -98,7 +102,7 @@ public sealed class VersionStore(LifecycleDatabase database)
         var outcome = await CheckAsync(transaction, video, changesContent: false, ct);
         if (
             outcome == EditOutcome.Accepted
-            && await VersionJobs.PendingAsync(transaction, videoId, ct) is not { IsOpen: true, Kind: not EditKind.Optimize }
+            && await PendingEdits.FindAsync(transaction, videoId, ct) is not { IsOpen: true, Kind: > EditKind.Repair }
         )
         {
             var served = await FindAsync(transaction, video!, video!.Version, ct);
@@ -120,7 +124,7 @@ public sealed class VersionStore(LifecycleDatabase database)
             return refusal;
         }
 
-        if ((await VersionJobs.PendingAsync(transaction, videoId, ct))?.Version == version)
+        if ((await PendingEdits.FindAsync(transaction, videoId, ct))?.Version == version)
         {
             await VersionJobs.DiscardAsync(transaction, video!, ct);
         }
@@ -156,7 +160,7 @@ public sealed class VersionStore(LifecycleDatabase database)
 
     /// <param name="version">The version whose file is used. Default: the served one.</param>
     /// <param name="trim">Default: that version's range.</param>
-    private async Task<EditOutcome> EditAsync(Guid videoId, int? version, SourceRange? trim, CancellationToken ct)
+    private async Task<EditOutcome> EditAsync(Guid videoId, int? version, SourceRange? trim, bool removesOlder, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         var video = await transaction.LockVideoAsync(videoId, ct);
@@ -171,7 +175,7 @@ public sealed class VersionStore(LifecycleDatabase database)
             return EditOutcome.UnknownVersion;
         }
 
-        const string IsOptimized = "select exists (select from optimizations where video_id = $1 and version = $2)";
+        const string IsOptimized = "select exists (select from optimizations where video_id = $1 and version = $2 and first_version < $2)";
         if (
             (version ?? video.Version) != video.Version
             && wanted == served.Content
@@ -191,28 +195,37 @@ public sealed class VersionStore(LifecycleDatabase database)
         }
 
         var kind = wanted.SourceKey == served.Content.SourceKey ? EditKind.Trim : EditKind.Replace;
-        if (
-            await VersionJobs.PendingAsync(transaction, videoId, ct) is { IsOpen: true } open
-            && (open.Content == wanted || open.Kind > kind)
-        )
+        var open = await PendingEdits.FindAsync(transaction, videoId, ct) is { IsOpen: true } pending ? pending : null;
+        var isBeingMade = open?.Content == wanted;
+        if (isBeingMade ? !removesOlder : open?.Kind > kind)
         {
-            return open.Content == wanted ? EditOutcome.Accepted : EditOutcome.Busy;
+            return isBeingMade ? EditOutcome.Accepted : EditOutcome.Busy;
         }
 
         await transaction.AuditAsync(
             trim is null ? "video.restore_version" : "video.trim",
             videoId,
-            [("version", version?.ToString()), ("start", $"{wanted.Range.Start}"), ("end", wanted.Range.End?.ToString())],
+            [
+                ("version", version?.ToString()),
+                ("start", $"{wanted.Range.Start}"),
+                ("end", wanted.Range.End?.ToString()),
+                ("remove_older", removesOlder ? "true" : null),
+            ],
             ct
         );
         if (wanted == served.Content)
         {
-            await VersionJobs.DiscardAsync(transaction, video, ct);
+            await (isBeingMade ? Task.CompletedTask : VersionJobs.DiscardAsync(transaction, video, ct));
+            await (removesOlder ? VersionSwitch.RemoveOlderAsync(transaction, video, ct) : Task.CompletedTask);
         }
         else
         {
-            await VersionJobs.StartAsync(transaction, video, kind, wanted, ct);
-            await transaction.EnforceStorageQuotaAsync(video.OwnerId, 1, ct);
+            var jobId = isBeingMade ? open!.JobId : await VersionJobs.StartAsync(transaction, video, kind, wanted, ct);
+            await transaction.Connection.ExecuteAsync("update jobs set removes_older = $2 where id = $1", [jobId, removesOlder], ct);
+            if (trim is null || wanted.Range == SourceRange.Whole) // a full account must be able to cut something off
+            {
+                await transaction.EnforceStorageQuotaAsync(video.OwnerId, 1, ct);
+            }
         }
 
         await transaction.CommitAsync(ct);

@@ -1,5 +1,4 @@
-using Lifecycle.Store.Chapters;
-using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Transitions;
 
 namespace Lifecycle.Store.Versions;
@@ -15,19 +14,15 @@ internal static class VersionSwitch
     public static async Task CompleteAsync(LifecycleTransaction transaction, LockedVideo video, Guid jobId, CancellationToken ct)
     {
         var connection = transaction.Connection;
-        await VersionJobs.MarkEditedAsync(transaction, video.Id, ct); // a job that was stored in format 2 has not done this
-        await ChapterStore.CarryOverAsync(transaction, video, jobId, ct);
+        await PendingEdits.MarkEditedAsync(transaction, video.Id, ct); // a job that was stored in format 2 has not done this
         await connection.ExecuteAsync(
             """
             with kept as (
-                update video_versions set played_until = now() + make_interval(secs => (catalogue ->> 'durationSeconds')::float8)
-                where video_id = $1 and version = $2),
-            described as (
-                update video_versions p set source_key = j.source_key, range_start = j.range_start, range_end = j.range_end
-                from jobs j where j.id = $3 and p.video_id = $1 and p.version = j.version)
-            -- A frame that the new version lacks must not stay its poster.
-            update videos v set poster = null, poster_at = null from jobs j where v.id = $1 and j.id = $3 and v.poster_at is not null
-                and (j.source_key is distinct from v.source_key or v.poster_at < j.range_start or v.poster_at >= j.range_end)
+                update video_versions set played_until = now() + make_interval(secs => (catalogue ->> 'durationSeconds')::float8),
+                    replaced_at = clock_timestamp(), audience = (select privacy from videos where id = $1)
+                where video_id = $1 and version = $2)
+            update video_versions p set source_key = j.source_key, range_start = j.range_start, range_end = j.range_end
+            from jobs j where j.id = $3 and p.video_id = $1 and p.version = j.version
             """,
             [video.Id, video.Version, jobId],
             ct
@@ -42,23 +37,12 @@ internal static class VersionSwitch
             ct
         );
 
-        // A title that comes from the file's name must not change with the file.
-        var title = await connection.FirstAsync(
-            $"select v.file_name, {OwnerFields.Columns} from videos v where v.id = $1",
-            [video.Id],
-            row => OwnerFields.Read(row, 1).TitleOr(row.GetNullable<string>(0)),
-            ct
-        );
-        await connection.ExecuteAsync(
-            """
-            update videos v
-            set source_key = s.source_key, file_name = s.file_name, source_bytes = s.bytes, source_sha256 = s.sha256, title = $3
-            from jobs j join video_sources s on s.video_id = j.video_id and s.source_key is not distinct from j.source_key
-            where v.id = $1 and j.id = $2 and v.source_key is distinct from j.source_key
-            """,
-            [video.Id, jobId, title],
-            ct
-        );
+        await FileSwitch.FollowAsync(transaction, video, jobId, ct);
+        await SameContent.InheritAsync(transaction, jobId, ct);
+        if (await connection.ScalarAsync<bool>("select removes_older from jobs where id = $1", [jobId], ct))
+        {
+            await RemoveOlderAsync(transaction, video, ct);
+        }
 
         var surplus = await connection.ScalarAsync<int>(
             $"select version from video_versions where video_id = $1 and played_until is not null order by version desc offset {MaxKept}",
@@ -67,6 +51,43 @@ internal static class VersionSwitch
         );
         await RemoveAsync(transaction, video, surplus, ct);
         await transaction.ContentChangedAsync(video, ct);
+    }
+
+    /// <summary>Removes all replaced versions, and the transcode jobs of another file or trim with their outputs.</summary>
+    public static async Task RemoveOlderAsync(LifecycleTransaction transaction, LockedVideo video, CancellationToken ct)
+    {
+        var (versions, jobIds) = await transaction.Connection.FirstAsync(
+            """
+            select array(select version from video_versions where video_id = $1 and played_until is not null),
+                array(select id from jobs j where video_id = $1 and kind = 'transcode'
+                    and (j.source_key, j.range_start, j.range_end) is distinct from (p.source_key, p.range_start, p.range_end))
+            from videos v join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1
+            """,
+            [video.Id],
+            row => (row.GetFieldValue<int[]>(0), row.GetFieldValue<Guid[]>(1)),
+            ct
+        );
+        foreach (var version in versions)
+        {
+            await RemoveAsync(transaction, video, version, ct);
+        }
+
+        foreach (var jobId in jobIds)
+        {
+            TaskFailure edited = new(FailureCategory.Cancelled, "An edit has removed the older outputs.", null, IsPermanent: true);
+            await transaction.MoveAsync((await transaction.LockJobAsync(jobId, ct))!, video, JobTrigger.Cancelled, edited, ct);
+        }
+
+        // Without its cancelled dependency, a waiting job would start.
+        await transaction.Connection.ExecuteAsync(
+            """
+            delete from jobs j where id = any($1)
+                and (state = 'completed' or not exists (select from job_dependencies where depends_on = j.id and job_id <> all($1)))
+            """,
+            [jobIds],
+            ct
+        );
+        await transaction.SweepAsync(video.Id, ct);
     }
 
     /// <summary>Stops serving a replaced version. Object cleanup then removes its objects, also from a CDN.</summary>

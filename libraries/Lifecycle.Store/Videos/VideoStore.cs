@@ -5,6 +5,7 @@ using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Edge;
+using Lifecycle.Store.Versions;
 
 namespace Lifecycle.Store.Videos;
 
@@ -99,7 +100,8 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             coalesce(p.media, v.probe)::text, v.created_at, v.updated_at, {EdgeCopies.StateSql},
             {OwnerFields.Columns}, coalesce(v.ready_at, p.created_at), {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql},
         v.takedown_reason, v.taken_down_at,
-        v.version, {ServedRange.Columns}, v.source_key, v.poster::text, v.allows_download, {CaptionRows.TracksSql}, {IsSeekableSql},
+        v.version, {ServedRange.Columns}, v.source_key, {PosterStore.ShownSql}, v.allows_download,
+        {CaptionRows.TracksSql}, {IsSeekableSql},
         {AccessSql.Video}, case when v.source_key is null then v.recording_losses end
         """;
 
@@ -155,7 +157,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
         database.Source.FirstAsync(
             $"""
             select v.state, p.catalogue::text, p.conformance::text, {EdgeCopies.ReadySql}, {AccessSql.Video},
-                v.revision, {ServedRange.Columns}, v.poster::text, {CaptionRows.TracksSql}
+                v.revision, {ServedRange.Columns}, {PosterStore.ShownSql}, {CaptionRows.TracksSql}, coalesce(p.source_key, '')
             from videos v
             left join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1 and v.state = any($2)
             """,
@@ -172,6 +174,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
                 Range = ServedRange.Read(row, 8),
                 Poster = PosterOf(row, 10),
                 Captions = CaptionRows.ReadTracks(row, 11),
+                File = row.GetString(12),
             },
             ct
         );
@@ -179,15 +182,20 @@ public sealed partial class VideoStore(LifecycleDatabase database)
     /// <summary>Lists the replaced versions that their viewers can still play.</summary>
     public async Task<IReadOnlyList<KeptVersion>> KeptAsync(Guid videoId, CancellationToken ct) =>
         await database.Source.ListAsync(
-            // The range places captions. Their times are those of the served file, so a version of another file gets the served range.
             $"""
-            select k.catalogue::text, {ServedRange.Columns} from video_versions k join videos v on v.id = k.video_id
-            join video_versions p on p.video_id = v.id
-                and p.version = case when k.source_key is distinct from v.source_key then v.version else k.version end
-            where k.video_id = $1 and k.played_until is not null
+            select p.catalogue::text, {ServedRange.Columns}, coalesce(p.source_key, ''), {CaptionRows.TracksSql},
+                {BaseVersions.Covers("served", "p")}, coalesce(p.audience, 'private'), coalesce(p.replaced_at, p.created_at)
+            from videos v join video_versions served on served.video_id = v.id and served.version = v.version
+            join video_versions p on p.video_id = v.id and p.played_until is not null where v.id = $1
             """,
             [videoId],
-            row => new KeptVersion(row.GetString(0), ServedRange.Read(row, 1)),
+            row => new KeptVersion(
+                row.GetString(0),
+                ServedRange.Read(row, 1),
+                row.GetString(3),
+                CaptionRows.ReadTracks(row, 4),
+                row.GetBoolean(5) ? null : new(VisibilityNames.Of(row.GetString(6)), row.GetFieldValue<DateTimeOffset>(7))
+            ),
             ct
         );
 
@@ -268,6 +276,9 @@ public sealed record PublishedVideo(VideoState State, string? Catalogue, string?
     /// <summary>Grows with every change to tracks, poster and versions; 0 before the first.</summary>
     public int Revision { get; init; }
 
+    /// <summary>The key of the file whose captions it has; empty for the first upload.</summary>
+    public string File { get; init; } = "";
+
     public SourceRange Range { get; init; }
 
     public IReadOnlyList<CaptionTrack> Captions { get; init; } = [];
@@ -277,6 +288,13 @@ public sealed record PublishedVideo(VideoState State, string? Catalogue, string?
 }
 
 /// <param name="Catalogue">As JSON.</param>
-public sealed record KeptVersion(string Catalogue, SourceRange Range);
+/// <param name="Audience"><see langword="null"/> if the served version shows all of it anyway.</param>
+public sealed record KeptVersion(
+    string Catalogue,
+    SourceRange Range,
+    string File,
+    IReadOnlyList<CaptionTrack> Captions,
+    FormerAudience? Audience
+);
 
 public sealed record ServedFrom(int Version, Guid? EdgeCopy, AccessResource Resource, int Revision);

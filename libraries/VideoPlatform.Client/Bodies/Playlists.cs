@@ -35,7 +35,11 @@ public sealed record AuthorListing(string DisplayName, IReadOnlyList<PlaylistInf
 
 public sealed record ChapterInfo(double Start, string Title);
 
-public sealed record ChapterList(IReadOnlyList<ChapterInfo> Chapters, string Origin);
+public sealed record ChapterList(IReadOnlyList<ChapterInfo> Chapters, string Origin)
+{
+    /// <summary>Seconds to add to the description's timestamps.</summary>
+    public double? DescriptionShift { get; init; }
+}
 
 /// <summary>Fields that are null stay as they are.</summary>
 public sealed record PlaylistEdit(

@@ -15,11 +15,26 @@ public sealed partial class VideoPlatformClient
     public Task DeleteCaptionsAsync(Guid videoId, string language, CancellationToken ct = default) =>
         RunAsync(new(Delete, $"/api/v1/videos/{videoId}/captions/{Segment(language)}"), ct);
 
+    /// <summary>Deletes all tracks. No subtitles are extracted from the video's present files any more.</summary>
+    public Task ClearCaptionsAsync(Guid videoId, CancellationToken ct = default) =>
+        RunAsync(new(Post, $"/api/v1/videos/{videoId}/captions/clear") { IsRepeatable = true }, ct);
+
+    /// <summary>Writes a track with the cues that a trim hides, in the times of the whole file.</summary>
+    public Task DownloadUntrimmedCaptionsAsync(Guid videoId, string language, Stream to, CancellationToken ct = default) =>
+        DownloadWholeAsync($"/api/v1/videos/{videoId}/captions/{Segment(language)}?untrimmed=true", to, ct);
+
     public Task<Job> TranscribeAsync(Guid videoId, string language, CancellationToken ct = default) =>
         SendAsync<Job>(new(Post, $"/api/v1/videos/{videoId}/captions/{Segment(language)}/transcribe"), ct);
 
     public Task<ChapterList> GetChaptersAsync(Guid videoId, CancellationToken ct = default) =>
         SendAsync<ChapterList>(new(Get, $"/api/v1/videos/{videoId}/chapters"), ct);
+
+    public Task<ChapterList> GetUntrimmedChaptersAsync(Guid videoId, CancellationToken ct = default) =>
+        SendAsync<ChapterList>(new(Get, $"/api/v1/videos/{videoId}/chapters?untrimmed=true"), ct);
+
+    /// <summary>Sets <see cref="ChapterList.DescriptionShift"/>.</summary>
+    public Task ShiftDescriptionAsync(Guid videoId, double seconds, CancellationToken ct = default) =>
+        RunAsync(new(Put, $"/api/v1/videos/{videoId}/chapters/description-shift", new { seconds }), ct);
 
     public Task<ChapterList> SetChaptersAsync(Guid videoId, IReadOnlyList<ChapterInfo> chapters, CancellationToken ct = default) =>
         SendAsync<ChapterList>(new(Put, $"/api/v1/videos/{videoId}/chapters", new { chapters }), ct);
@@ -39,6 +54,45 @@ public sealed partial class VideoPlatformClient
     /// <summary>Starts a new version. Times are seconds of the untrimmed file.</summary>
     public Task<IReadOnlyList<VersionInfo>> TrimAsync(Guid videoId, double? start, double? end, CancellationToken ct = default) =>
         ListAsync<VersionInfo>(new(Put, $"/api/v1/videos/{videoId}/trim", new { start, end }), "versions", ct);
+
+    /// <summary>Also removes replaced versions and older transcode jobs, as soon as the trim is served.</summary>
+    public Task<IReadOnlyList<VersionInfo>> TrimAndRemoveOlderAsync(
+        Guid videoId,
+        double? start,
+        double? end,
+        CancellationToken ct = default
+    ) =>
+        ListAsync<VersionInfo>(
+            new(
+                Put,
+                $"/api/v1/videos/{videoId}/trim",
+                new
+                {
+                    start,
+                    end,
+                    removeOlder = true,
+                }
+            ),
+            "versions",
+            ct
+        );
+
+    /// <summary>Lists the cues that a trim would divide. Without times, the served trim counts.</summary>
+    public Task<IReadOnlyList<DividedCue>> ListDividedCuesAsync(
+        Guid videoId,
+        double? start = null,
+        double? end = null,
+        CancellationToken ct = default
+    ) => ListAsync<DividedCue>(new(Get, WithQuery($"/api/v1/videos/{videoId}/trim/cues", new { start, end })), "cues", ct);
+
+    /// <summary>Creates the upload token for a video's new file.</summary>
+    /// <param name="removeOlder">Removes the old files, their versions and their transcode jobs as soon as the new one is served.</param>
+    public Task<IssuedUploadToken> CreateReplacementTokenAsync(Guid videoId, bool removeOlder, CancellationToken ct = default) =>
+        SendAsync<IssuedUploadToken>(new(Post, "/api/v1/upload-tokens", new { replaces = videoId, removeOlder }), ct);
+
+    /// <summary>Says how far the videos of earlier releases are repaired. For admins.</summary>
+    public Task<RepairInfo> GetRepairsAsync(CancellationToken ct = default) =>
+        SendAsync<RepairInfo>(new(Get, "/api/v1/system/repairs"), ct);
 
     public Task UndoTrimAsync(Guid videoId, CancellationToken ct = default) => RunAsync(new(Delete, $"/api/v1/videos/{videoId}/trim"), ct);
 

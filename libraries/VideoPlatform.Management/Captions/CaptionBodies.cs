@@ -10,7 +10,8 @@ namespace VideoPlatform.Management.Captions;
 public sealed record CaptionBody(string Language, string Label, string Origin, int Cues, DateTimeOffset UpdatedAt);
 
 /// <param name="CanTranscribe">Whether the platform has a transcription server.</param>
-public sealed record CaptionsBody(IReadOnlyList<CaptionBody> Captions, bool CanTranscribe);
+/// <param name="Upcoming">The tracks of another file that is being processed.</param>
+public sealed record CaptionsBody(IReadOnlyList<CaptionBody> Captions, bool CanTranscribe, IReadOnlyList<CaptionBody> Upcoming);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
 [JsonSerializable(typeof(CaptionsBody))]

@@ -35,12 +35,13 @@ internal static class CaptionRoutes
             .WithExample(
                 """
                 {"captions":[{"language":"en","label":"English","origin":"owner","cues":412,"updated_at":"2025-01-17T10:30:00Z"}],
-                "can_transcribe":true}
+                "can_transcribe":true,"upcoming":[]}
                 """
             );
         captions
             .MapGet("/{language}", GetAsync)
             .Describe("getCaptions", "A caption track as WebVTT")
+            .Query<bool>("untrimmed", "`true` gives all cues of the file, with its times.")
             .Returns<string>(200, "The track.", mediaType: "text/vtt")
             .WithHeaders(Headers.ETag)
             .Fails(Problems.UnknownCaptions);
@@ -64,6 +65,10 @@ internal static class CaptionRoutes
                 Problems.TooLarge,
                 Problems.StorageQuotaExceeded
             );
+        captions
+            .MapPost("/clear", ClearAsync)
+            .Describe("clearCaptions", "Delete all tracks, and extract no subtitles from the video's present files")
+            .Returns(204, "The video has no tracks.");
         captions
             .MapDelete("/{language}", DeleteAsync)
             .Describe("deleteCaptions", "Delete a caption track")
@@ -89,21 +94,26 @@ internal static class CaptionRoutes
         CancellationToken ct
     )
     {
-        var tracks = (await captions.ListAsync(managed.Video.Id, ct)).ConvertAll(each => new CaptionBody(
-            each.Track.Language,
-            each.Track.Label,
-            $"{each.Origin}".ToLowerInvariant(),
-            each.Cues,
-            each.UpdatedAt
-        ));
-        return PlainJson.Answer(new CaptionsBody(tracks, options.Value.Endpoint is not null), CaptionJson.Default.CaptionsBody);
+        var tracks = (await captions.ListAsync(managed.Video.Id, ct)).ToLookup(
+            each => each.IsServed,
+            each => new CaptionBody(each.Track.Language, each.Track.Label, $"{each.Origin}".ToLowerInvariant(), each.Cues, each.UpdatedAt)
+        );
+        return PlainJson.Answer(
+            new CaptionsBody([.. tracks[true]], options.Value.Endpoint is not null, [.. tracks[false]]),
+            CaptionJson.Default.CaptionsBody
+        );
     }
 
-    private static Task<IResult> GetAsync([AsParameters] TrackRequest track, CaptionStore captions, CancellationToken ct) =>
+    private static Task<IResult> GetAsync(
+        [AsParameters] TrackRequest track,
+        bool? untrimmed,
+        CaptionStore captions,
+        CancellationToken ct
+    ) =>
         track.HandleAsync(
             async (video, language) =>
                 await captions.FindAsync(video.Id, language, ct) is { } stored
-                    ? new WebVttResult(stored.Cues.ShownIn(video.Range))
+                    ? new WebVttResult(untrimmed == true ? stored.Cues : stored.Cues.ShownIn(video.Range))
                     : Problems.UnknownCaptions.ToResult(),
             ct
         );
@@ -141,11 +151,22 @@ internal static class CaptionRoutes
                     return refusal;
                 }
 
-                var (outcome, shown) = await captions.PutAsync(video.Id, language, name, cues, current => Matches(request, current), ct);
+                var (outcome, shown) = await captions.PutAsync(
+                    video.Id,
+                    language,
+                    name,
+                    cues,
+                    current => Matches(request, current),
+                    ct,
+                    isCorrection: request.Headers.IfMatch.Any(tag => tag != "*")
+                );
                 return RefusalOf(outcome) ?? new WebVttResult(shown, outcome == CaptionOutcome.Created ? Status201Created : Status200OK);
             },
             ct
         );
+
+    private static async Task<IResult> ClearAsync(ManagedVideo managed, CaptionStore captions, CancellationToken ct) =>
+        RefusalOf(await captions.DeleteAsync(managed.Video.Id, language: null, ct)) ?? TypedResults.NoContent();
 
     private static Task<IResult> DeleteAsync([AsParameters] TrackRequest track, CaptionStore captions, CancellationToken ct) =>
         track.HandleAsync(
@@ -196,6 +217,9 @@ internal static class CaptionRoutes
                 $"A video can have at most {CaptionTrack.MaxPerVideo} tracks."
             ),
             CaptionOutcome.TrackExists => Problems.CaptionConflict.ToResult("This language already has captions. Delete them first."),
+            CaptionOutcome.TrimUnfinished => Problems.CaptionConflict.ToResult(
+                "The cues go beyond the video's end, and its trim is being changed. Send them again when that is finished."
+            ),
             CaptionOutcome.NoAudio => Problems.CaptionConflict.ToResult("The video has no audio."),
             CaptionOutcome.OtherJobOpen => Problems.CaptionConflict.ToResult(
                 "Another language is being transcribed. Wait, or cancel its job."

@@ -12,9 +12,10 @@ public sealed record ChaptersBody(IReadOnlyList<VideoChapter> Chapters, string O
 internal sealed class ChapterReader(ChapterStore store)
 {
     /// <param name="duration">Of the served version; null or 0 if it is unknown.</param>
-    public async Task<ChaptersBody> ReadAsync(VideoDetails video, double? duration, CancellationToken ct)
+    public async Task<ChaptersBody> ReadAsync(VideoDetails video, double? duration, CancellationToken ct, bool isUntrimmed = false)
     {
         var stored = await store.ReadAsync(video.Id, ct);
+        (stored, duration) = isUntrimmed ? (stored with { Range = SourceRange.Whole }, null) : (stored, duration);
         IReadOnlyList<VideoChapter> described =
         [
             .. ChapterText.FindIn(video.Fields.Description).Select(each => each with { Start = each.Start + stored.DescriptionStart }),

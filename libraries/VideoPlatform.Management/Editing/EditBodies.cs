@@ -7,8 +7,15 @@ namespace VideoPlatform.Management.Editing;
 /// <summary>The part of the file to show, in seconds of the untrimmed video.</summary>
 /// <param name="Start">Default: 0.</param>
 /// <param name="End">Exclusive. Default: the end of the file.</param>
+/// <param name="RemoveOlder">Removes replaced versions and older transcode jobs as soon as the trim is served.</param>
 [StrictBody]
-public sealed record TrimRequest(double? Start = null, double? End = null);
+public sealed record TrimRequest(double? Start = null, double? End = null, bool? RemoveOlder = null);
+
+/// <param name="Start">In seconds of the untrimmed video, like `end`.</param>
+/// <param name="Shown">Whether viewers and the search get its whole text. Otherwise they get none of it.</param>
+public sealed record DividedCueBody(string Language, double Start, double End, string Text, bool Shown);
+
+public sealed record DividedCuesBody(IReadOnlyList<DividedCueBody> Cues);
 
 /// <param name="Time">The position in the video as viewers see it, in seconds.</param>
 public sealed record PosterRequest(double? Time);
@@ -61,6 +68,8 @@ public sealed record VersionsBody(IReadOnlyList<VersionBody> Versions);
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
 )]
 [JsonSerializable(typeof(TrimRequest))]
+[JsonSerializable(typeof(DividedCuesBody))]
+[JsonSerializable(typeof(RepairProgress))]
 [JsonSerializable(typeof(PosterRequest))]
 [JsonSerializable(typeof(VersionsBody))]
 [JsonSerializable(typeof(OptimizationRequest))]

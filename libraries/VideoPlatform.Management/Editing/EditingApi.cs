@@ -20,7 +20,7 @@ public static class EditingApi
             ),
             EditOutcome.Busy => Problems.EditConflict.ToResult("A new file is being processed. Wait for its version, or cancel it."),
             EditOutcome.Optimized => Problems.EditConflict.ToResult(
-                "The current version is the optimised form of the same file and trim, so there is nothing to restore."
+                "The current version is the optimised or repaired form of the same file and trim, so there is nothing to restore."
             ),
             EditOutcome.OutsideSource => Problems.InvalidField.ToResult(
                 $"start and end must leave at least {VersionStore.MinTrimmedSeconds} s of the file."
@@ -32,6 +32,7 @@ public static class EditingApi
         services
             .AddBodies(EditJson.Default)
             .AddSingleton<VersionStore>()
+            .AddSingleton<RepairJobs>()
             .AddSingleton<PosterStore>()
             .AddSingleton<PosterEncoder>()
             .AddSingleton<PosterMaker>()
@@ -44,15 +45,25 @@ public static class EditingApi
 
     internal static void MapEditing(this IEndpointRouteBuilder routes)
     {
-        var video = routes
-            .Tagged("Editing", "Trim a video or choose its poster. To replace its file, create an upload token with `replaces`.")
-            .MapGroup("/api/v1/videos/{videoId}")
-            .RequireAuthorization();
+        var tagged = routes.Tagged(
+            "Editing",
+            "Trim a video or choose its poster. To replace its file, create an upload token with `replaces`."
+        );
+        var video = tagged.MapGroup("/api/v1/videos/{videoId}").RequireAuthorization();
         VersionRoutes.Map(video);
         PosterRoutes.Map(video);
         OptimizationRoutes.Map(video);
+        DividedCueRoutes.Map(video);
         ChannelPosterRoutes.Map(routes);
+        tagged
+            .MapGet("/api/v1/system/repairs", GetRepairsAsync)
+            .RequireAuthorization(AccountAuthentication.AdminOnly)
+            .Describe("getRepairs", "How far the videos of earlier releases are repaired")
+            .Returns<RepairProgress>(200, "The numbers of videos.", """{"repaired":120,"remaining":30,"blocked":1}""");
     }
+
+    private static async Task<IResult> GetRepairsAsync(RepairJobs repairs, CancellationToken ct) =>
+        PlainJson.Answer(await repairs.ProgressAsync(ct), EditJson.Default.RepairProgress);
 
     private sealed class Expiry(VersionStore versions, IOptions<VideoOptions> options)
     {

@@ -64,9 +64,9 @@ internal sealed class VersionRoutes(VideoStore videos, VersionStore versions, Jo
             caller,
             Status202Accepted,
             async (store, video) =>
-                request is (null, null) or not (null or >= 0, null or >= 0)
+                request is (null, null, _) or not (null or >= 0, null or >= 0, _)
                     ? Problems.InvalidField.ToResult("Send start, end or both, in seconds from 0.")
-                    : (await store.TrimAsync(video.Id, new(request.Start ?? 0, request.End), ct)).Refusal(),
+                    : (await store.TrimAsync(video.Id, new(request.Start ?? 0, request.End), request.RemoveOlder == true, ct)).Refusal(),
             ct
         );
 
@@ -83,7 +83,7 @@ internal sealed class VersionRoutes(VideoStore videos, VersionStore versions, Jo
                 videoId,
                 caller,
                 Status202Accepted,
-                async (store, video) => (await store.TrimAsync(video.Id, SourceRange.Whole, ct)).Refusal(),
+                async (store, video) => (await store.TrimAsync(video.Id, SourceRange.Whole, removesOlder: false, ct)).Refusal(),
                 ct
             );
 

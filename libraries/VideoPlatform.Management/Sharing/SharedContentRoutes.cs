@@ -80,7 +80,10 @@ internal static class SharedContentRoutes
         using var key = await keys.SigningKeyOfAsync(link, ct);
         var queries = videos
             .Where(each => each.Fields.Visibility.NeedsToken())
-            .ToDictionary(each => each.Id, each => $"?token={PlaybackToken.Sign(new($"{each.Id}", expires), link.Id, key)}");
+            .ToDictionary(
+                each => each.Id,
+                each => $"?token={PlaybackToken.Sign(new($"{each.Id}", expires), link.Id, key, time.GetUtcNow())}"
+            );
         SharedBody body = new(
             playlist is null
                 ? null
@@ -97,7 +100,7 @@ internal static class SharedContentRoutes
                 : new(
                     channel.Id,
                     channel.Settings.Title,
-                    PlaybackToken.Sign(new(channel.Id, expires), link.Id, key),
+                    PlaybackToken.Sign(new(channel.Id, expires), link.Id, key, time.GetUtcNow()),
                     PublicPlaylistRoutes.Watchable(videos, queries, request)
                 ),
             DateTimeOffset.FromUnixTimeSeconds(expires)

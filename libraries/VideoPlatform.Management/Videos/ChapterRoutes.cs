@@ -12,12 +12,16 @@ public sealed record ChapterRequest(double? Start, string? Title);
 /// <param name="Text">One chapter a line, such as `4:05 Questions`.</param>
 public sealed record ChaptersRequest(IReadOnlyList<ChapterRequest?>? Chapters, string? Text);
 
+/// <param name="Seconds">Is added to each timestamp of the description.</param>
+public sealed record DescriptionShiftRequest(double? Seconds);
+
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
 )]
 [JsonSerializable(typeof(ChaptersRequest))]
 [JsonSerializable(typeof(ChaptersBody))]
+[JsonSerializable(typeof(DescriptionShiftRequest))]
 internal sealed partial class ChapterJson : JsonSerializerContext;
 
 /// <summary><c>/api/v1/videos/{videoId}/chapters</c>.</summary>
@@ -41,6 +45,7 @@ internal static class ChapterRoutes
         chapters
             .MapGet("/", GetAsync)
             .Describe("getChapters", "A video's chapters, and where they come from")
+            .Query<bool>("untrimmed", "`true` gives all chapters of the file, with its times.")
             .Returns<ChaptersBody>(200, "The chapters.", BodyExample);
         chapters
             .MapPut("/", SetAsync)
@@ -52,11 +57,34 @@ internal static class ChapterRoutes
             .MapDelete("/", ResetAsync)
             .Describe("resetChapters", "Use the chapters of the description or the file again")
             .Returns(204, "The custom chapters were removed.");
+        chapters
+            .MapPut("/description-shift", ShiftAsync)
+            .Describe("shiftDescription", "Move the description's timestamps without changing its text")
+            .Note("A trim does this by itself. Changing a timestamp ends it.")
+            .Takes<DescriptionShiftRequest>("""{"seconds":-12.5}""")
+            .Returns(204, "The timestamps were moved.");
     }
 
-    private static async Task<IResult> GetAsync(ManagedVideo managed, HttpRequest http, ChapterReader reader, CancellationToken ct) =>
+    private static async Task<IResult> ShiftAsync(
+        ManagedVideo managed,
+        DescriptionShiftRequest request,
+        ChapterStore store,
+        CancellationToken ct
+    ) =>
+        request.Seconds is not (>= -MaxSeconds and <= MaxSeconds and double seconds)
+            ? Problems.InvalidField.ToResult($"seconds must be between -{MaxSeconds} and {MaxSeconds}.")
+        : await store.ShiftDescriptionAsync(managed.Video.Id, seconds, ct) ? TypedResults.NoContent()
+        : Problems.UnknownVideo.ToResult();
+
+    private static async Task<IResult> GetAsync(
+        ManagedVideo managed,
+        bool? untrimmed,
+        HttpRequest http,
+        ChapterReader reader,
+        CancellationToken ct
+    ) =>
         PlainJson.Answer(
-            await reader.ReadAsync(managed.Video, VideoBody.Of(managed.Video, http).Duration, ct),
+            await reader.ReadAsync(managed.Video, VideoBody.Of(managed.Video, http).Duration, ct, untrimmed == true),
             ChapterJson.Default.ChaptersBody
         );
 

@@ -7,7 +7,7 @@ namespace VideoPlatform.Management.Videos;
 /// Signs playback tokens with a key of the video's owner. Only its public half is stored, in the list of the owner's signing keys. The
 /// private half is derived from <c>Accounts:Secret</c> and the key's id.
 /// </summary>
-public sealed class PlaybackSigner(SigningKeyStore keys, IOptions<AccountOptions> options)
+public sealed class PlaybackSigner(SigningKeyStore keys, IOptions<AccountOptions> options, TimeProvider time)
 {
     /// <summary>The first finds no key, the second uses the created one. More are needed if the key is revoked meanwhile.</summary>
     private const int Attempts = 4;
@@ -30,7 +30,7 @@ public sealed class PlaybackSigner(SigningKeyStore keys, IOptions<AccountOptions
                     using var key = PrivateKeyOf(secret, known.Id);
                     if (key.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(known.PublicKey))
                     {
-                        return [.. claims.Select(each => PlaybackToken.Sign(each, known.Id, key))];
+                        return [.. claims.Select(each => PlaybackToken.Sign(each, known.Id, key, time.GetUtcNow()))];
                     }
                 }
 

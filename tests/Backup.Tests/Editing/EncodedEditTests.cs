@@ -7,7 +7,7 @@ namespace Backup.Tests.Editing;
 public sealed class EncodedEditTests(Studio studio) : IClassFixture<Studio>
 {
     [Fact]
-    public async Task A_replacement_outlives_its_worker_and_a_trim_removes_the_poster_that_it_cuts_off()
+    public async Task A_replacement_outlives_its_worker_and_a_trim_hides_the_poster_that_it_cuts_off()
     {
         var worker = studio.Platform.StartWorker();
         var video = await Studio.SendFormAsync(studio.Owner, await ClipAsync(7), "first.mp4");
@@ -41,6 +41,10 @@ public sealed class EncodedEditTests(Studio studio) : IClassFixture<Studio>
         );
         Assert.Equal(70, await FramesAsync(first));
 
+        Assert.Equal(
+            1,
+            await studio.Store.ScalarAsync<long>("select count(*) from tasks t join jobs j on j.id = job_id where version = 4")
+        );
         await studio.Owner.PostForJsonAsync($"/api/v1/videos/{video}/transcode", new { });
         await Poll.UntilAsync(DownloadsAsync, count => count == 1, Timely.Within(60), "the transcode");
         Assert.Equal(3.5, await studio.Store.ScalarAsync<double>("select max((output ->> 'durationSeconds')::float8) from jobs"), 0.1);

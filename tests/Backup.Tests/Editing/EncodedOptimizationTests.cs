@@ -68,6 +68,12 @@ public sealed class EncodedOptimizationTests(Studio studio) : IClassFixture<Stud
         await studio.CallAsync(video, "POST /optimization", 202, new { normalize_loudness = true });
         await UntilAsync(video, "4 current, 2 replaced");
         Assert.Equal(saved, (await studio.CallAsync(video, "GET /optimization", 200)).GetProperty("saved_bytes").GetInt64());
+
+        await studio.CallAsync(video, "PUT /trim", 202, new { start = 1, remove_older = true });
+        await UntilAsync(video, "5 current");
+        var kept = (await studio.CallAsync(video, "GET /optimization", 200)).GetProperty("result");
+        Assert.Equal((2, 1), (kept.GetProperty("renditions").GetArrayLength(), kept.GetProperty("loudness").GetArrayLength()));
+        Assert.True(await studio.Store.ScalarAsync<bool>("select bool_or(version = 5) from optimizations"));
     }
 
     private static long BytesOf(HlsTrack track) => track.Segments.Sum(segment => segment.Content.Length);

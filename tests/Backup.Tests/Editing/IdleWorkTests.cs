@@ -121,12 +121,39 @@ public sealed class IdleWorkTests(Studio studio) : IClassFixture<Studio>
     }
 
     [Fact]
-    public async Task Retention_continues_and_the_quota_is_not_used()
+    public async Task The_most_watched_video_is_repaired_first_within_the_spare_room_and_before_it_is_optimised()
+    {
+        Guid[] videos = [await ReadyAsync(), await ReadyAsync(), await ReadyAsync()];
+        await Task.WhenAll(videos.Select(studio.AgeAsync));
+        await Store.ExecuteAsync("insert into video_views values ($1, 1), ($2, 9)", videos[0], videos[1]);
+        await studio.ExpireAsync(TimeSpan.FromDays(-1));
+        Assert.Null(await NextAsync(_watched));
+        RepairJobs repairs = new(Store.Database);
+        var before = await repairs.ProgressAsync(Ct);
+
+        foreach (var video in new[] { videos[1], videos[0], videos[2] })
+        {
+            await repairs.StartNextAsync(maxSpareBytes: 1, Ct);
+            Assert.Equal(video, (await studio.PublishAsync()).VideoId);
+            await repairs.StartNextAsync(maxSpareBytes: 1, Ct);
+            Assert.Null(await studio.ClaimAsync());
+            await studio.CallAsync(video, "DELETE /versions/1", 200);
+        }
+
+        Assert.Equal((3, new RepairProgress(before.Repaired + 3, 0, 0)), (before.Remaining, await repairs.ProgressAsync(Ct)));
+        Assert.Equal(("none", videos[1]), (await StatusAsync(videos[1]), await NextAsync(_watched)));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Retention_continues_and_the_quota_is_not_used(bool isRepair)
     {
         var video = await ReadyAsync();
         var owner = await Store.ScalarAsync<Guid>("select owner_id from videos where id = $1", video);
         var before = await UsageAsync();
-        await studio.CallAsync(video, "POST /optimization", 202);
+        await (isRepair ? studio.AgeAsync(video) : studio.CallAsync(video, "POST /optimization", 202));
+        await new RepairJobs(Store.Database).StartNextAsync(long.MaxValue, Ct);
         await studio.PublishAsync();
         var after = await UsageAsync();
         Assert.Equal((before.Total + 8, before.Exempt + 8), (after.Total, after.Exempt));
@@ -139,7 +166,7 @@ public sealed class IdleWorkTests(Studio studio) : IClassFixture<Studio>
         Assert.Equal(6, (await studio.CallAsync(video, "GET /analytics", 200)).GetProperty("retention").GetProperty("views").GetInt32());
 
         await Store.ExecuteAsync("insert into storage_quotas values ($1, $2)", owner, before.Total - before.Exempt - before.Deleted + 1);
-        await studio.CallAsync(video, "PUT /trim", 202, new { start = 2 });
+        await studio.Owner.PostForJsonAsync($"/api/v1/videos/{video}/transcode", new { });
 
         async Task<UsedBytes> UsageAsync()
         {

@@ -44,6 +44,12 @@ public sealed class Studio(Servers servers) : IAsyncLifetime
         return http;
     }
 
+    public async Task ChangeOwnerAsync()
+    {
+        using var former = Owner;
+        Owner = await SignUpAsync(former.BaseAddress!);
+    }
+
     public static async Task<Guid> SendFormAsync(HttpClient http, byte[] file, string name)
     {
         using MultipartFormDataContent form = new() { { new ByteArrayContent(file), "file", name } };
@@ -84,9 +90,9 @@ public sealed class Studio(Servers servers) : IAsyncLifetime
         return video;
     }
 
-    public async Task<SessionClient> ReplacerAsync(Guid video)
+    public async Task<SessionClient> ReplacerAsync(Guid video, bool removesOlder = false)
     {
-        var token = await Owner.PostForJsonAsync("/api/v1/upload-tokens", new { replaces = video });
+        var token = await Owner.PostForJsonAsync("/api/v1/upload-tokens", new { replaces = video, remove_older = removesOlder });
         return SessionClient.WithUploadToken(Owner.BaseAddress!, token.GetProperty("token").GetString()!);
     }
 
@@ -101,10 +107,10 @@ public sealed class Studio(Servers servers) : IAsyncLifetime
 
     /// <summary>Runs the next job to its end.</summary>
     /// <param name="beforeCommit">Runs when all objects are written.</param>
-    public async Task<ClaimedTask> PublishAsync(Func<Task>? beforeCommit = null)
+    public async Task<ClaimedTask> PublishAsync(Func<Task>? beforeCommit = null, string media = "{}", ClaimedTask? plan = null)
     {
         var outcomes = Store.Get<TaskOutcomes>();
-        await outcomes.CompletePlanAsync(await ClaimAsync(), "{}", new([], null), Ct);
+        await outcomes.CompletePlanAsync(plan ?? await ClaimAsync(), "{}", new([], null), Ct);
         var task = await ClaimAsync();
         Catalogue catalogue = new()
         {
@@ -114,9 +120,29 @@ public sealed class Studio(Servers servers) : IAsyncLifetime
             Audio = [],
         };
         await (beforeCommit?.Invoke() ?? Task.CompletedTask);
-        await outcomes.CompleteFinalAsync(task, new(JsonSerializer.Serialize(catalogue, MediaJson.Default.Catalogue), "{}", "{}"), Ct);
+        await outcomes.CompleteFinalAsync(task, new(JsonSerializer.Serialize(catalogue, MediaJson.Default.Catalogue), "{}", media), Ct);
         return task;
     }
+
+    /// <summary>Makes the served version look like one of an earlier release.</summary>
+    public Task AgeAsync(Guid video) =>
+        Store.ExecuteAsync(
+            "update video_versions set needs_repair = true, catalogue = catalogue #- '{video,0,delay}' where video_id = $1",
+            video
+        );
+
+    /// <summary>Waits until a viewer gets a status for a path below the video.</summary>
+    public Task StatusAsync(Guid video, string path, int expected) =>
+        Poll.UntilAsync(
+            async () =>
+            {
+                using var response = await Viewer.GetAsync($"/stream/{video}/{path}", Ct);
+                return (int)response.StatusCode;
+            },
+            status => status == expected,
+            Timely.Within(20),
+            $"{expected} for {path}"
+        );
 
     public Task ExpireAsync(TimeSpan grace) => new VersionStore(Store.Database).ExpireAsync(grace, Ct);
 
@@ -150,6 +176,7 @@ public sealed class Studio(Servers servers) : IAsyncLifetime
             Width = height,
             Height = height,
             FrameRate = 1,
+            Delay = 0,
             Init = await PutAsync("init"),
             Segments = [new(await PutAsync("0"), 0, 12, 12, 1)],
         };

@@ -207,7 +207,8 @@ public sealed class VersionTests(Studio studio, Servers servers) : IClassFixture
         await Assert.AllAsync([token, trimmed, poster], response => response.ProblemAsync(404, "unknown-video"));
 
         await studio.Store.ExecuteAsync("insert into storage_quotas select owner_id, 1 from videos where id = $1", video);
-        await studio.CallAsync(video, "PUT /trim", 507, new { start = 1 });
+        await studio.CallAsync(video, "PUT /trim", 202, new { start = 1 }); // a full account can cut something off
+        await studio.CallAsync(video, "DELETE /versions/2", 200);
         await studio.Store.ExecuteAsync("delete from storage_quotas");
         await studio.Store.ExecuteAsync("insert into chunk_uploads (id, video_id, title) values ($1, $1, 'a')", video);
         Assert.Contains("chunk store", $"{await studio.CallAsync(video, "PUT /trim", 409, new { start = 1 })}");

@@ -144,6 +144,7 @@ public sealed partial class CaptionTests(AllApis apis) : IClassFixture<AllApis>,
         await _owner.ExpectAsync($"PUT videos/{_video}/trim", new { start = 2, end = 4 }, "202");
         await PublishAsync(2);
         await _owner.ExpectAsync($"DELETE videos/{_video}/trim", null, "202");
+        await _store.ExecuteAsync("insert into video_sources (video_id, source_key, bytes) values ($1, 'another file', 1)", _video);
         await _store.ExecuteAsync("update jobs set source_key = 'another file' where state = 'queued'");
         await PublishAsync(6);
         Assert.Empty(await FindAsync("secret or alt"));

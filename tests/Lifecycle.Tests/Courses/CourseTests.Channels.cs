@@ -29,7 +29,9 @@ public sealed partial class CourseTests
         Assert.Equal([hidden[1], shown], Ids((await OpenAsync(link.Secret)).GetProperty("channel"), "recordings"));
 
         await _store.ExecuteAsync("update users set role = 'admin' where id = $1", _member.Id);
+        await _store.ExecuteAsync("update channels c set playlist_id = l.id from playlists l where l.owner_id = c.owner_id");
         await SendAsync(_member, $"POST users/{_owner.Id}/transfer", 200, new { to = _member.Id });
+        Assert.True(await _store.ScalarAsync<bool>("select playlist_id is null from channels where id = $1", channel));
         Assert.Empty(Ids((await OpenAsync(link.Secret)).GetProperty("channel"), "recordings"));
         await _host.Get<ChannelStore>().DeleteAsync(channel, Ct);
         await OpenAsync(link.Secret, 404);

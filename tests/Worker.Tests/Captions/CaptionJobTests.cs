@@ -1,6 +1,7 @@
 using System.Text;
 using Lifecycle.Contracts.Captions;
 using Lifecycle.Store.Captions;
+using Lifecycle.Store.Versions;
 using Microsoft.AspNetCore.Http;
 
 namespace Worker.Tests.Captions;
@@ -123,6 +124,28 @@ public sealed class CaptionJobTests(TranscribingWorker worker) : IClassFixture<T
         Assert.EndsWith(" completed", await JobsAsync(video));
         Assert.Equal("Mine", Assert.Single((await _captions.FindAsync(video, "en", Ct))!.Cues).Text);
         Assert.Equal(CaptionOutcome.TrackExists, (await _jobs.TranscribeAsync(video, "en", Ct)).Outcome);
+    }
+
+    [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task A_part_that_returns_during_a_transcription_is_transcribed_too()
+    {
+        var video = await TonesAsync(10);
+        VersionStore versions = new(worker.Store.Database);
+        await versions.TrimAsync(video, new(4.4, null), removesOlder: false, Ct);
+        await JobsAsync(video);
+        worker.Script.Enqueue(async () =>
+        {
+            await versions.TrimAsync(video, default, removesOlder: false, CancellationToken.None);
+            const string IsWhole = "select version = 3 from videos where id = $1";
+            await Poll.UntilAsync(() => worker.Store.ScalarAsync<bool>(IsWhole, video), Timely.Within(60), "the whole file");
+            return null;
+        });
+
+        await _jobs.TranscribeAsync(video, "en", Ct);
+
+        Assert.Equal("completed completed completed completed", await JobsAsync(video));
+        Assert.Equal(Enumerable.Range(0, 10), (await _captions.FindAsync(video, "en", Ct))!.Cues.Select(cue => cue.Start / 1000));
     }
 
     private Task PutAsync(Guid video) => _captions.PutAsync(video, "en", null, [new(0, 500, "Mine")], _ => true, CancellationToken.None);

@@ -32,6 +32,7 @@ public sealed class TranscribingWorker(Servers servers) : IAsyncLifetime
             ("Transcription:Url", $"{_server.Urls.Single()}/v1"),
             ("Transcription:ApiKey", Key),
             ("Transcription:PieceSeconds", "4"),
+            ("Worker:Slots", "2"),
             ("Worker:RetryDelaysSeconds:0", "1")
         );
     }

@@ -102,6 +102,11 @@ public sealed class ToolTests(Servers servers)
         await platform.RunAsync(0, ["upload", .. Directory.GetFiles(_export), "--wait"]); // as from a shell's *
         Assert.Equal(library, await platform.ReadLibraryAsync());
 
+        var copy = $"{(await platform.ListAsync(0, "list"))[0].GetProperty("id")}";
+        await platform.RunAsync(2, "trim", copy);
+        await platform.RunAsync(0, "trim", copy, "--start", "1.5", "--remove-older");
+        Assert.Contains("duration=1.5", await platform.ReadLibraryAsync());
+
         await File.WriteAllBytesAsync($"{_export}/cut off.mp4", (await File.ReadAllBytesAsync(await ClipAsync()))[..500]);
         Assert.Equal(
             ["failed", "skipped"],

@@ -25,7 +25,15 @@ internal static class Adaptation
         await videos.ExecuteAsync(RenewTokens, [], ct);
         await videos.ExecuteAsync("delete from account_links", [], ct); // they can have been used or revoked since the point
         await videos.ExecuteAsync("update video_usage set due = now() where due is not null", [], ct); // a backup has only needed objects
-        await videos.ExecuteAsync("delete from video_versions where played_until is not null", [], ct); // and no replaced versions
+        // It has no replaced versions either. Object cleanup then removes the captions of their files.
+        await videos.ExecuteAsync(
+            """
+            with removed as (delete from video_versions where played_until is not null returning video_id)
+            insert into sweeps (video_id, due) select distinct video_id, now() from removed on conflict do nothing
+            """,
+            [],
+            ct
+        );
         // An ingest has deleted the pieces that followed the point, so recordings do not wait for it.
         await videos.ExecuteAsync("update live_pushes set is_finished = true where not is_finished", [], ct);
         foreach (

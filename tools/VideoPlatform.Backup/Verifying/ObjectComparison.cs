@@ -182,7 +182,7 @@ internal sealed class ObjectComparison(PlatformStores stores, Differences differ
             ?
             [
                 new("the video has its automatic poster again", async ct =>
-                    await new PosterStore(_database, stores.Objects).ResetAsync(videoId, ct) == TransitionOutcome.Moved
+                    await new PosterStore(_database, stores.Objects).ForgetAsync(videoId, lost.Key, ct)
                 ),
             ]
             : [];

@@ -7,6 +7,9 @@ namespace VideoPlatform.Cli.Folders;
 /// <summary>Reads JSON that people write. Unknown fields are errors, because a misspelled "visibility" would publish a video.</summary>
 internal static class FolderJson
 {
+    /// <summary>A trimmed video's file has all its caption tracks.</summary>
+    private const int MaxMiB = 100;
+
     private static readonly JsonSerializerOptions _options = new(WireJson.SnakeCase)
     {
         AllowTrailingCommas = true,
@@ -21,7 +24,10 @@ internal static class FolderJson
 
     public static T Read<T>(string path)
     {
-        using StreamReader text = new(new MemoryStream(LocalFiles.ReadSmall(path)), new UTF8Encoding(true, throwOnInvalidBytes: true));
+        using StreamReader text = new(
+            new MemoryStream(LocalFiles.ReadSmall(path, MaxMiB)),
+            new UTF8Encoding(true, throwOnInvalidBytes: true)
+        );
         try
         {
             return Parse<T>(text.ReadToEnd(), Path.GetFileName(path));

@@ -3,7 +3,7 @@ namespace VideoPlatform.Cli.Folders;
 internal static class LocalFiles
 {
     /// <summary>The platform's limit for a poster, and a little above that for captions.</summary>
-    private const int MaxSmallBytes = 10 << 20;
+    private const int MaxSmallMiB = 10;
 
     /// <summary>Follows links. A pipe or a device counts as empty, so it is never opened.</summary>
     public static long SizeOf(string path) =>
@@ -11,10 +11,10 @@ internal static class LocalFiles
             ? size
             : throw new InvalidDataException($"{Path.GetFileName(path)} is empty.");
 
-    public static byte[] ReadSmall(string path) =>
-        SizeOf(path) <= MaxSmallBytes
+    public static byte[] ReadSmall(string path, int maxMiB = MaxSmallMiB) =>
+        SizeOf(path) <= maxMiB << 20
             ? File.ReadAllBytes(path)
-            : throw new InvalidDataException($"{Path.GetFileName(path)} is larger than 10 MiB.");
+            : throw new InvalidDataException($"{Path.GetFileName(path)} is larger than {maxMiB} MiB.");
 
     /// <summary>Gives the file its name only when it is whole. Until then it is hidden, also from an upload.</summary>
     public static async Task WriteAsync(string path, Func<Stream, Task> write)

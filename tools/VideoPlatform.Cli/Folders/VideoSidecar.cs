@@ -7,6 +7,7 @@ namespace VideoPlatform.Cli.Folders;
 /// <param name="Filename">The name on the platform, if it is not the file's.</param>
 /// <param name="CreatedAt">Only orders the uploads.</param>
 /// <param name="CaptionLabels">By language.</param>
+/// <param name="EmbeddedCaptions">False if the subtitles within the file are not to be extracted.</param>
 internal sealed record VideoSidecar(
     string? Title = null,
     string? Description = null,
@@ -19,8 +20,15 @@ internal sealed record VideoSidecar(
     [property: JsonConverter(typeof(YearFirstDateConverter))] DateTimeOffset? CreatedAt = null,
     SidecarTrim? Trim = null,
     IReadOnlyList<ChapterInfo>? Chapters = null,
-    IReadOnlyDictionary<string, string>? CaptionLabels = null
+    IReadOnlyDictionary<string, string>? CaptionLabels = null,
+    double? DescriptionShift = null,
+    bool? EmbeddedCaptions = null,
+    UntrimmedSidecar? Untrimmed = null
 );
+
+/// <summary>What returns when a trim is undone, in the times of the whole file.</summary>
+/// <param name="Captions">WebVTT by language.</param>
+internal sealed record UntrimmedSidecar(IReadOnlyList<ChapterInfo>? Chapters = null, IReadOnlyDictionary<string, string>? Captions = null);
 
 internal sealed record SidecarTrim(double Start = 0, double? End = null);
 

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Text;
 using Lifecycle.Contracts.Captions;
 using VideoPlatform.Cli.Folders;
 using VideoPlatform.Portability;
@@ -54,8 +56,43 @@ internal sealed class LibraryExport(VideoPlatformClient client, MoveReport repor
         return "exported";
     }
 
+    /// <summary>Whether the file's subtitles are among the exported tracks, unless the owner has deleted them.</summary>
+    private async Task<bool> HasNoMoreSubtitlesAsync(Video video, CancellationToken ct) =>
+        await client.ListJobsAsync(videoId: video.Id, ct: ct).FirstOrDefaultAsync(job => job.Kind == "subtitles", ct)
+            is { Status: "completed" };
+
+    /// <param name="seconds">The file's length. Chapters of an earlier, longer file can lie beyond it.</param>
+    private async Task<UntrimmedSidecar?> ReadUntrimmedAsync(
+        Video video,
+        IReadOnlyList<CaptionInfo> tracks,
+        double? seconds,
+        CancellationToken ct
+    )
+    {
+        try
+        {
+            await client.ListDividedCuesAsync(video.Id, ct: ct);
+        }
+        catch (VideoPlatformException refusal) when (refusal.Status == HttpStatusCode.NotFound)
+        {
+            return null; // an earlier release, which would answer with the trimmed times
+        }
+
+        Dictionary<string, string> captions = [];
+        foreach (var track in tracks.Where(each => each.Cues > 0))
+        {
+            using MemoryStream file = new();
+            await client.DownloadUntrimmedCaptionsAsync(video.Id, track.Language, file, ct);
+            captions[track.Language] = Encoding.UTF8.GetString(file.ToArray());
+        }
+
+        var (chapters, origin) = await client.GetUntrimmedChaptersAsync(video.Id, ct);
+        return new(origin == "custom" ? [.. chapters.Where(each => each.Start < seconds)] : null, captions);
+    }
+
     private async Task WriteSidecarsAsync(Video video, string path, CancellationToken ct)
     {
+        var isExtracted = await HasNoMoreSubtitlesAsync(video, ct); // first, because the extraction can end meanwhile
         var tracks = await client.ListCaptionsAsync(video.Id, ct);
         var chapters = await client.GetChaptersAsync(video.Id, ct);
         var versions = video.IsReady && video.Version != 1 ? await client.ListVersionsAsync(video.Id, ct) : [];
@@ -75,12 +112,23 @@ internal sealed class LibraryExport(VideoPlatformClient client, MoveReport repor
             video.CreatedAt,
             trim,
             chapters.Origin == "custom" || (chapters.Origin == "description" && trim is not null) ? chapters.Chapters : null,
-            tracks.Count > 0 ? tracks.ToDictionary(track => track.Language, track => track.Label) : null
+            tracks.Count > 0 ? tracks.ToDictionary(track => track.Language, track => track.Label) : null,
+            chapters.DescriptionShift,
+            isExtracted ? false : null,
+            trim is null
+                ? null
+                : await ReadUntrimmedAsync(video, tracks, versions.First(each => each.Status == "current").SourceDuration, ct)
         );
         await FolderJson.WriteAsync($"{path}.json", sidecar, ct);
         foreach (var track in tracks)
         {
             var language = LanguageTags.Normalize(track.Language) ?? throw new InvalidDataException($"'{track.Language}' is no language.");
+            if (track.Cues == 0)
+            {
+                File.Delete(Path.ChangeExtension(path, $"{language}.vtt")); // an empty one could not be uploaded
+                continue;
+            }
+
             await LocalFiles.WriteAsync(Path.ChangeExtension(path, $"{language}.vtt"), file =>
                 client.DownloadCaptionsAsync(video.Id, language, file, ct)
             );

@@ -1,3 +1,4 @@
+using System.Text;
 using Lifecycle.Contracts.Captions;
 using VideoPlatform.Cli.Folders;
 
@@ -15,7 +16,7 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
             file.Fields.Title,
             file.Fields.Trim is null ? file.Fields.Description : null, // its timestamps are those after the trim
             file.Fields == new VideoSidecar(Visibility: file.Fields.Visibility) ? null : [UnfinishedTag],
-            file.Fields.Trim is null ? file.Fields.Visibility : "private", // what is cut off is never published
+            IsPrivateAtFirst(file.Fields) ? "private" : file.Fields.Visibility,
             file.Filename
         );
 
@@ -30,10 +31,7 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
         var present = tracks.Where(track => track.Origin == "owner").Select(track => track.Language);
         foreach (var (language, path) in file.Files.Captions.ExceptBy(present, each => each.Key, StringComparer.OrdinalIgnoreCase))
         {
-            var label = file
-                .Fields.CaptionLabels?.FirstOrDefault(each => LanguageTags.Normalize(each.Key) == LanguageTags.Normalize(language))
-                .Value;
-            await report.TryAsync(path, () => client.PutCaptionsAsync(video.Id, language, LocalFiles.ReadSmall(path), label, ct));
+            await report.TryAsync(path, () => PutCaptionsAsync(language, LocalFiles.ReadSmall(path), ct));
         }
 
         if (file.Files.Poster is { } poster && !video.CustomPoster)
@@ -42,14 +40,36 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
         }
     }
 
+    /// <summary>What is cut off or was deleted is never published.</summary>
+    private static bool IsPrivateAtFirst(VideoSidecar fields) => fields is { Trim: not null } or { EmbeddedCaptions: false };
+
+    private static string? Find(IEnumerable<KeyValuePair<string, string>>? byLanguage, string language) =>
+        byLanguage?.FirstOrDefault(each => LanguageTags.Normalize(each.Key) == LanguageTags.Normalize(language)).Value;
+
+    private Task PutCaptionsAsync(string language, byte[] track, CancellationToken ct) =>
+        client.PutCaptionsAsync(video.Id, language, track, Find(file.Fields.CaptionLabels, language), ct);
+
     private async Task SetFieldsAsync(VideoSidecar fields, CancellationToken ct)
     {
         if (fields.Trim is { } trim)
         {
             await TrimAsync(trim, ct);
         }
+        else
+        {
+            await ClearCaptionsAsync(ct);
+        }
 
-        if (fields.Chapters is { } chapters)
+        if (fields.Description is not null && (fields.DescriptionShift is not null || fields.Untrimmed is not null))
+        {
+            await client.UpdateVideoAsync(video.Id, new(Description: fields.Description), ct);
+            await client.ShiftDescriptionAsync(video.Id, fields.DescriptionShift ?? 0, ct);
+        }
+
+        if (
+            fields.Chapters is { } chapters
+            && (fields.Untrimmed is null || !(await client.GetChaptersAsync(video.Id, ct)).Chapters.SequenceEqual(chapters))
+        )
         {
             await client.SetChaptersAsync(video.Id, chapters, ct);
         }
@@ -66,19 +86,51 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
     {
         await report.Print.WithProgressAsync($"Processing {file.Filename}", _ => client.WaitForVideoAsync(video.Id, ct));
         var versions = await client.ListVersionsAsync(video.Id, ct);
-        if (versions[0].Status == "failed" || new SidecarTrim(versions[0].Start, versions[0].End) != trim)
+        if (!versions.Any(each => each is { IsTrimmed: true, Status: not "failed" }))
         {
-            versions = await client.TrimAsync(video.Id, trim.Start, trim.End, ct);
+            await ClearCaptionsAsync(ct);
+            await PutUntrimmedAsync(ct);
         }
 
-        if (versions[0].Job is { Kind: not "optimize" } job)
+        if ((await client.TrimAsync(video.Id, trim.Start, trim.End, ct))[0].Job is { Kind: "ingest" } job)
         {
             await report.Print.WithProgressAsync($"Trimming {file.Filename}", _ => client.WaitForJobAsync(job.Id, ct));
         }
 
         foreach (var whole in (await client.ListVersionsAsync(video.Id, ct)).Where(version => version.Status == "replaced"))
         {
-            await client.DeleteVersionAsync(video.Id, whole.Version, ct); // viewers could load it
+            await client.DeleteVersionAsync(video.Id, whole.Version, ct); // an earlier release would let viewers load it
+        }
+
+        // A caption file can have been corrected since the export.
+        foreach (var (language, path) in file.Files.Captions.Where(each => Find(file.Fields.Untrimmed?.Captions, each.Key) is not null))
+        {
+            using MemoryStream shown = new();
+            await client.DownloadCaptionsAsync(video.Id, language, shown, ct);
+            if (LocalFiles.ReadSmall(path) is var track && !track.AsSpan().SequenceEqual(shown.ToArray()))
+            {
+                await PutCaptionsAsync(language, track, ct);
+            }
+        }
+    }
+
+    private Task ClearCaptionsAsync(CancellationToken ct) =>
+        file.Fields.EmbeddedCaptions == false ? client.ClearCaptionsAsync(video.Id, ct) : Task.CompletedTask;
+
+    /// <summary>Leaves out a language whose caption file was deleted from the folder.</summary>
+    private async Task PutUntrimmedAsync(CancellationToken ct)
+    {
+        foreach (var (language, _) in file.Files.Captions)
+        {
+            if (Find(file.Fields.Untrimmed?.Captions, language) is { } track)
+            {
+                await PutCaptionsAsync(language, Encoding.UTF8.GetBytes(track), ct);
+            }
+        }
+
+        if (file.Fields is { Chapters: not null, Untrimmed.Chapters: { } chapters })
+        {
+            await client.SetChaptersAsync(video.Id, chapters, ct);
         }
     }
 }

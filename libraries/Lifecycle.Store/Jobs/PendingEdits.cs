@@ -1,0 +1,46 @@
+using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Objects;
+
+namespace Lifecycle.Store.Jobs;
+
+/// <param name="SourceKey"><see langword="null"/> for the first upload.</param>
+internal sealed record VersionContent(string? SourceKey, SourceRange Range);
+
+/// <summary>The job of a version that can still be published: it is open, or it failed and can be replayed.</summary>
+internal sealed record PendingEdit(Guid JobId, int Version, EditKind Kind, bool IsOpen, VersionContent Content);
+
+/// <summary>What every change of a READY video needs to know and note about its edits.</summary>
+internal static class PendingEdits
+{
+    /// <summary>SQL: whether job <c>j</c> makes a version that can still be published.</summary>
+    public const string IsPendingSql = $"(j.kind = 'ingest' or j.edit is not null) and {ObjectReferences.KeepsResultsSql}";
+
+    public static Task<PendingEdit?> FindAsync(LifecycleTransaction transaction, Guid videoId, CancellationToken ct) =>
+        transaction.Connection.FirstAsync(
+            $"""
+            select j.id, j.version, j.edit, j.state <> 'failed', j.source_key, j.range_start, j.range_end
+            from jobs j where j.video_id = $1 and {IsPendingSql} order by j.sequence desc
+            """,
+            [videoId],
+            row => new PendingEdit(
+                row.GetGuid(0),
+                row.GetInt32(1),
+                EditKinds.Of(row.GetNullable<string>(2)),
+                row.GetBoolean(3),
+                new(row.GetNullable<string>(4), new(row.GetDouble(5), row.GetNullable<double?>(6)))
+            ),
+            ct
+        );
+
+    /// <summary>Must be committed before an edit writes an object. Only then does object cleanup look for its references.</summary>
+    public static Task MarkEditedAsync(LifecycleTransaction transaction, Guid videoId, CancellationToken ct) =>
+        transaction.Connection.ExecuteAsync(
+            """
+            with marked as (update videos set is_edited = true where id = $1 and not is_edited returning *)
+            insert into video_sources (video_id, file_name, bytes, sha256)
+            select id, file_name, coalesce(source_bytes, 0), source_sha256 from marked
+            """,
+            [videoId],
+            ct
+        );
+}

@@ -1,0 +1,51 @@
+using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Descriptions;
+
+namespace Lifecycle.Store.Versions;
+
+/// <summary>The documents of a finished version, as JSON.</summary>
+public sealed record FinishedVersion(string Catalogue, string Conformance, string Media);
+
+public sealed record BaseVersion(FinishedVersion Documents, SourceRange Range);
+
+/// <summary>Finds the version whose encoded frames a new one reuses (ADR 67).</summary>
+public sealed class BaseVersions(LifecycleDatabase database)
+{
+    /// <returns><see langword="null"/> if the job has none, or it was removed.</returns>
+    public Task<BaseVersion?> FindAsync(Guid jobId, CancellationToken ct) =>
+        database.Source.FirstAsync(
+            $"""
+            select p.catalogue::text, p.conformance::text, p.media::text, {ServedRange.Columns}
+            from jobs j join video_versions p on p.video_id = j.video_id and p.version = j.base_version where j.id = $1
+            """,
+            [jobId],
+            row => new BaseVersion(new(row.GetString(0), row.GetString(1), row.GetString(2)), ServedRange.Read(row, 3)),
+            ct
+        );
+
+    /// <summary>SQL: whether a version shows all that another version or a job does.</summary>
+    internal static string Covers(string outer, string inner) =>
+        $"""
+            ({outer}.source_key is not distinct from {inner}.source_key and {outer}.range_start <= {inner}.range_start
+                and coalesce({outer}.range_end, 'infinity') >= coalesce({inner}.range_end, 'infinity'))
+            """;
+
+    /// <summary>
+    /// Prefers a version that is optimised like the file's latest. Of those, one with the same range needs no encoding, and the longest
+    /// has the fewest frames that an earlier cut has encoded again.
+    /// </summary>
+    internal static Task ChooseAsync(LifecycleTransaction transaction, LockedVideo video, Guid jobId, CancellationToken ct) =>
+        transaction.Connection.ExecuteAsync(
+            $"""
+            update jobs j set base_version = (
+                select version from (
+                    select *, catalogue -> 'optimization' -> 'loudness' as loudness from video_versions p
+                    where p.video_id = j.video_id and (p.version = $2 or p.played_until is not null) and {Covers("p", "j")}) p
+                order by loudness is distinct from first_value(loudness) over (order by version desc), not {Covers("j", "p")},
+                    p.range_start, p.range_end desc, version desc limit 1)
+            where j.id = $1
+            """,
+            [jobId, video.Version],
+            ct
+        );
+}
