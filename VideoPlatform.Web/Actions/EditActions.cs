@@ -13,13 +13,21 @@ internal static class EditActions
     {
         var video = own.MapGroup("/videos/{id:guid}");
         MapPoster(video);
-        video.MapPost("/trim", (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
-            StartAsync(
+        video.MapPost("/trim", (HttpContext context, PlatformApi api, Guid id, IFormCollection form) => StartAsync(
                 context,
                 api,
                 HttpMethod.Put,
                 $"{id}/trim",
-                new { start = TimeOf(context, form["start"]) ?? 0, end = TimeOf(context, form["end"]) }
+                new
+                {
+                    start = TimeOf(context, form["start"]) ?? 0,
+                    end = TimeOf(context, form["end"]),
+                    remove_older = form.ContainsKey("remove_older"),
+                }
+            ));
+        video.MapGet("/trim/cues", async (PlatformApi api, Guid id, double start, double? end) =>
+            Results.Json(
+                await api.GetAsync<DividedCueList>($"/api/v1/videos/{id}/trim/cues?start={start:F3}{(end is null ? "" : $"&end={end:F3}")}")
             )
         );
         video.MapPost("/untrim", (HttpContext context, PlatformApi api, Guid id) =>
@@ -33,11 +41,18 @@ internal static class EditActions
             using var removed = await api.SendAsync(HttpMethod.Delete, $"/api/v1/videos/{id}/versions/{version}", null);
             return context.Done("The version was removed.");
         });
-        video.MapPost("/replace", async (PlatformApi api, Guid id, [FromForm] long size) =>
-            Results.Json(
-                await api.SendAsync<IssuedUploadToken>(HttpMethod.Post, "/api/v1/upload-tokens", new { max_bytes = size, replaces = id })
-            )
-        );
+        video.MapPost("/replace", async (PlatformApi api, Guid id, [FromForm] long size, IFormCollection form) => Results.Json(
+                await api.SendAsync<IssuedUploadToken>(
+                    HttpMethod.Post,
+                    "/api/v1/upload-tokens",
+                    new
+                    {
+                        max_bytes = size,
+                        replaces = id,
+                        remove_older = form.ContainsKey("remove_older"),
+                    }
+                )
+            ));
     }
 
     private static void MapPoster(RouteGroupBuilder video)

@@ -2,15 +2,10 @@
 import { refresh } from './parts.js';
 import { t } from './texts.js';
 import { toast } from './toast.js';
+import { timecode } from './trim/timecode.ts';
+import './trim/timeline.ts';
 
 const maxImageBytes = 10 * 1024 * 1024;
-
-function timecode(seconds: number): string {
-  return new Date(Math.round(seconds * 1000))
-    .toISOString()
-    .slice(11, 23)
-    .replace(/^(00:)?0?/, '');
-}
 
 async function sendPoster(form: HTMLFormElement, image: File): Promise<void> {
   if (image.size > maxImageBytes) throw new Error(t('The image is larger than 10 MB.'));
@@ -29,7 +24,9 @@ document.addEventListener('click', ({ target }) => {
   const button = (target as Element).closest<HTMLElement>('[data-editing] [data-position]');
   const field = button?.parentElement?.querySelector('input');
   const position = document.querySelector<HTMLVideoElement>('hls-video')?.currentTime ?? 0;
-  if (button && field) field.value = timecode(position + Number(button.dataset.position));
+  if (!button || !field) return;
+  field.value = timecode(position + Number(button.dataset.position));
+  field.dispatchEvent(new Event('change', { bubbles: true }));
 });
 
 document.addEventListener('change', async ({ target }) => {

@@ -26,7 +26,7 @@ export async function replace(form: HTMLFormElement, file: File): Promise<void> 
   if (!(await ask(t('Replace the video with {0}?', file.name), t('Replace')))) return;
   sending?.cancel();
   const key = `replace:${form.getAttribute('action')}`;
-  const identity = [file.name, file.size, file.lastModified].join();
+  const identity = [file.name, file.size, file.lastModified, new FormData(form).has('remove_older')].join();
   let kept = keptAt(key);
   if (kept?.identity !== identity || !(Date.parse(kept.until) > Date.now())) {
     if (kept) discard(kept);

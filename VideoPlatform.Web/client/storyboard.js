@@ -1,6 +1,6 @@
 const parsed = new Map();
 
-async function cues(url) {
+export async function cues(url) {
   const response = await fetch(url);
   const text = response.ok ? await response.text() : '';
   return [...text.matchAll(/-->.*\n(\S+?)#xywh=(\d+),(\d+),(\d+),(\d+)/g)].map(([, file, x, y, w, h]) => ({

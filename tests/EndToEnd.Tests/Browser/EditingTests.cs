@@ -72,6 +72,37 @@ public sealed class EditingTests(Platform platform)
         Assert.Empty(owner.Errors);
     }
 
+    [Fact]
+    public async Task The_handles_move_the_fields_and_the_player_and_show_the_cue_that_they_divide()
+    {
+        using var account = await Account.NewAsync(platform);
+        var video = await account.Http.UploadAsync(await ClipAsync(20));
+        using StringContent cue = new("WEBVTT\n\n00:01.000 --> 00:05.600\nThank you, &lt;Quixotina&gt;.\n");
+        (await account.Http.PutAsync($"/api/v1/videos/{video}/captions/en", cue, Ct)).Dispose();
+        await platform.EndsAsync(video, "READY");
+        await using var owner = await Visitor.OpenAsync(platform, account);
+        var page = owner.Page;
+        await page.GotoAsync($"/videos/{video}?tab=edit");
+        await owner.VideoAsync("video.duration > 19");
+        await page.Locator(".trim-frames canvas").First.ScrollIntoViewIfNeededAsync();
+
+        var strip = (await page.Locator(".trim-timeline").BoundingBoxAsync())!;
+        await page.Mouse.MoveAsync(strip.X - 12, strip.Y + 20);
+        await page.Mouse.DownAsync();
+        await page.Mouse.MoveAsync(strip.X - 12 + (strip.Width / 4), strip.Y + 20);
+        await page.Mouse.UpAsync();
+        await owner.VideoAsync("Math.abs(video.currentTime - 5) < 0.2");
+        await page.GetByText("so it is hidden: Thank you, <Quixotina>.").WaitForAsync();
+        await page.GetByLabel("Handle of the end").PressAsync("PageDown");
+        await page.GetByLabel("Remove older versions").CheckAsync();
+        await owner.PressAsync("Trim");
+
+        await owner.VideoAsync("Math.round(video.duration) === 10");
+        await page.Locator(".versions [data-key='1']").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+        await page.Locator(".trim-timeline:not([data-start='0']) canvas").First.WaitForAsync();
+        Assert.Empty(owner.Errors);
+    }
+
     private static Task<string> ClipAsync(int seconds) =>
         Sources.ClipAsync(
             $"edit-{seconds}",

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net.Http.Json;
 using EndToEnd.Tests.Live;
 using Testing.Media;
 
@@ -31,7 +32,6 @@ public sealed class PlaybackTests(Platform platform)
         await watcher.UntilAsync("video.ended && video.videoHeight === 240");
     }
 
-    /// <summary>Appends the segments without a player, which would hide holes by skipping them.</summary>
     [Theory]
     [Trait("Category", "Browser")]
     [InlineData("5")]
@@ -42,19 +42,6 @@ public sealed class PlaybackTests(Platform platform)
     [InlineData(Flashes.Variable)]
     public async Task WebKit_buffers_every_rendition_in_one_range(string rate)
     {
-        const string Append = """
-            const [address, type, done] = arguments, source = new MediaSource(), video = document.createElement('video');
-            Object.assign(video, { disableRemotePlayback: true, src: URL.createObjectURL(source) });
-            source.onsourceopen = async () => {
-              const buffer = source.addSourceBuffer(`video/mp4; codecs="${type}"`);
-              for (const [name] of (await (await fetch(address)).text()).matchAll(/\.\.\/segment\/[^"\n]+/g)) {
-                buffer.appendBuffer(await (await fetch(new URL(name, address))).arrayBuffer());
-                await new Promise(resolve => (buffer.onupdateend = resolve));
-              }
-              done(Array.from(buffer.buffered, (_, i) => `${buffer.buffered.start(i)} ${buffer.buffered.end(i)}`).join(' '));
-            };
-            document.body.append(video);
-            """;
         var video = await platform.Http.UploadAsync(await Flashes.MakeAsync(rate, size: "640x360"));
         await platform.EndsAsync(video, "READY");
         var hls = await HlsVideo.OpenAsync(platform.ManifestOf(video));
@@ -62,11 +49,36 @@ public sealed class PlaybackTests(Platform platform)
         await using var watcher = await Watcher.OpenAsync(Engine.WebKit);
         await watcher.VisitAsync(platform, "<body>");
         Assert.Equal(2, hls.Video.Count());
-        Assert.All(hls.Video, track =>
-        {
-            var ranges = $"{watcher.Browser.ExecuteAsyncScript(Append, $"{track.Playlist}", track.Attributes["CODECS"].Split(',')[0])}";
-            Assert.Equal([0, track.Seconds], ranges.Split(' ').Select(double.Parse), (a, b) => Math.Abs(a - b) < 0.11);
-        });
+        SourceBuffers.AssertWhole(watcher.Browser, hls, 0.11);
+    }
+
+    [Theory]
+    [Trait("Category", "Browser")]
+    [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
+    public async Task A_trimmed_video_plays_across_its_cuts(Engine engine)
+    {
+        using var owner = await Account.NewAsync(platform);
+        var video = await owner.Http.UploadAsync(await Flashes.MakeAsync("24", size: "640x360"));
+        await platform.EndsAsync(video, "READY");
+        (await owner.Http.PutAsJsonAsync($"/api/v1/videos/{video}/trim", new { start = 3.7, end = 13.15 }, Ct)).Dispose();
+        await Poll.UntilAsync(
+            () => platform.Store.ScalarAsync<bool>("select version = 2 from videos where id = $1", video),
+            Timely.Within(60),
+            "the trim"
+        );
+        const string Tasks = "select count(*) from tasks t join jobs j on j.id = t.job_id where j.video_id = $1 and j.version = 2";
+        Assert.Equal(1, await platform.Store.ScalarAsync<long>(Tasks, video));
+        var hls = await HlsVideo.OpenAsync(platform.ManifestOf(video));
+        await using var watcher = await Watcher.OpenAsync(engine);
+        await watcher.VisitAsync(platform, "<body>");
+        SourceBuffers.AssertWhole(watcher.Browser, hls, 0.11);
+
+        await watcher.GoAsync(platform, $"/watch/{video}");
+        await watcher.PlayAsync();
+        await watcher.UntilAsync("video.ended");
+
+        Assert.Equal(9.45, watcher.Evaluate<double>("secondsOf(video.played)"), 0.25);
+        await watcher.ShootAsync($"trimmed-{engine}");
     }
 
     [Theory]

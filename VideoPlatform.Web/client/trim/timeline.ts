@@ -1,0 +1,85 @@
+// The handles of a trim. They are range inputs over thumbnails, and follow the form's fields, which also work without them.
+import { cues } from '../storyboard.js';
+import { showDividedCues } from './divided.ts';
+import { secondsOf, timecode } from './timecode.ts';
+
+const minSeconds = 0.5;
+const keySteps: Record<string, number> = { ArrowLeft: -0.1, ArrowDown: -0.1, ArrowRight: 0.1, ArrowUp: 0.1, PageDown: -5, PageUp: 5 };
+
+/** Fills the part that the served version shows. What is already cut off has no thumbnails. */
+async function drawFrames(strip: HTMLElement): Promise<void> {
+  const address = document.querySelector<HTMLTrackElement>('hls-video track[label=thumbnails]')?.src;
+  const tiles = address ? await cues(address) : [];
+  if (tiles.length === 0) return;
+  const sheet = Object.assign(new Image(), { src: tiles[0].file.href });
+  await sheet.decode();
+  const count = Math.max(1, Math.round((strip.clientWidth * tiles[0].h) / (strip.clientHeight * tiles[0].w)));
+  for (let i = 0; i < count; i++) {
+    const { x, y, w, h } = tiles[Math.floor(((i + 0.5) * tiles.length) / count)];
+    const frame = Object.assign(document.createElement('canvas'), { width: w, height: h });
+    frame.getContext('2d')?.drawImage(sheet, -x, -y);
+    strip.append(frame);
+  }
+}
+
+function start(): void {
+  const timeline = document.querySelector<HTMLElement>('.trim-timeline[hidden]');
+  const panel = timeline?.closest<HTMLElement>('[data-trim]');
+  if (!timeline || !panel) return;
+  const handles = [...timeline.querySelectorAll('input')];
+  const field = (side: number) => panel.querySelectorAll<HTMLInputElement>('.moment input')[side];
+  const [length, servedStart] = [Number(handles[0].max), Number(timeline.dataset.start)];
+  const place = (name: string, seconds: number) => timeline.style.setProperty(name, `${(100 * seconds) / length}%`);
+  let followed: string | undefined;
+
+  function follow(): void {
+    const times = `${field(0).value} ${field(1).value}`;
+    if (times === followed || !timeline?.isConnected) return;
+    followed = times;
+    for (const [side, handle] of handles.entries()) {
+      handle.valueAsNumber = secondsOf(field(side).value) ?? side * length;
+      handle.setAttribute('aria-valuetext', timecode(handle.valueAsNumber));
+      place(side ? '--end' : '--start', handle.valueAsNumber);
+    }
+    showDividedCues(handles[0].valueAsNumber, handles[1].valueAsNumber < length ? handles[1].valueAsNumber : undefined);
+  }
+
+  function move(side: number, wanted: number): void {
+    const [min, max] = side ? [handles[0].valueAsNumber + minSeconds, length] : [0, handles[1].valueAsNumber - minSeconds];
+    const seconds = Math.max(0, Math.min(max, Math.max(min, wanted)));
+    handles[side].valueAsNumber = seconds;
+    field(side).value = timecode(seconds);
+    follow();
+    const video = document.querySelector<HTMLVideoElement>('hls-video');
+    if (!video?.readyState) return;
+    video.pause();
+    video.currentTime = Math.max(0, seconds - servedStart - side * 0.003); // the frame at the end is not kept
+  }
+
+  for (const [side, handle] of handles.entries()) {
+    handle.addEventListener('input', () => move(side, handle.valueAsNumber));
+    handle.addEventListener('keydown', event => {
+      if (!keySteps[event.key] || event.altKey) return;
+      event.preventDefault(); // the browser's step is a hundredth of the video
+      move(side, handle.valueAsNumber + keySteps[event.key]);
+    });
+  }
+  panel.addEventListener('change', follow);
+  addEventListener('refreshed', follow);
+  // A correction of an unfinished trim must not lose the removal.
+  panel.addEventListener('reset', () => {
+    for (const box of panel.querySelectorAll<HTMLInputElement>('[type=checkbox]')) {
+      const { checked } = box;
+      setTimeout(() => Object.assign(box, { checked }));
+    }
+    setTimeout(follow);
+  });
+  place('--served-start', servedStart);
+  place('--served-end', Number(timeline.dataset.end));
+  timeline.hidden = false;
+  follow();
+  drawFrames(timeline.firstElementChild as HTMLElement).catch(() => undefined); // the handles work without thumbnails
+}
+
+addEventListener('refreshed', start);
+start();
