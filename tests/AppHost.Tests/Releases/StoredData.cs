@@ -22,6 +22,8 @@ internal sealed class StoredData(PausedWork paused)
     private Guid _chunked;
     private Guid? _private;
 
+    public OldTiming Timing { get; } = new();
+
     public static async Task<StoredData> WriteAsync(IReadOnlyDictionary<string, string> endpoints, string commit, PausedWork paused)
     {
         using var http = LocalClient.Create(new(endpoints["gateway"]));
@@ -54,12 +56,16 @@ internal sealed class StoredData(PausedWork paused)
             await paused.WriteAsync(owner, await UploadAsync(owner, compressible));
         }
 
+        await data.Timing.WriteAsync(http.BaseAddress!, clip => UploadAsync(owner, clip));
+        await data.Timing.AddAsync(http.BaseAddress!, data._compressible);
+        await data.Timing.AddAsync(http.BaseAddress!, data._chunked);
         data._played = await data.PlayAsync(http, endpoints);
         return data;
     }
 
     /// <summary>Checks that a platform accepts the credentials, plays the same bytes, and processes new uploads of both kinds.</summary>
-    public async Task CheckAsync(IReadOnlyDictionary<string, string> endpoints)
+    /// <param name="repairs">Whether the manifests can name other segments by now. The old ones must keep their bytes.</param>
+    public async Task CheckAsync(IReadOnlyDictionary<string, string> endpoints, bool repairs = false)
     {
         using var http = LocalClient.Create(new(endpoints["gateway"]));
         foreach (var header in _credentials)
@@ -68,7 +74,14 @@ internal sealed class StoredData(PausedWork paused)
         }
 
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(http, $"/api/v1/videos/{_video}", await LogInAsync(http)));
-        Assert.Equal(_played, await PlayAsync(http, endpoints));
+        var played = await PlayAsync(http, endpoints);
+        foreach (var line in _played.Where(line => repairs && line.Contains("/segment/")))
+        {
+            var path = line.Split(' ')[0];
+            played.Add($"{path} {Convert.ToHexString(SHA256.HashData(await http.GetByteArrayAsync(path, Ct)))}");
+        }
+
+        Assert.Equal(_played, repairs ? _played.Intersect(played) : played);
         if (_private is not null)
         {
             Assert.InRange((int)await StatusAsync(http, $"/stream/{_private}/manifest"), 401, 404);
@@ -138,14 +151,14 @@ internal sealed class StoredData(PausedWork paused)
         foreach (var manifest in _manifests)
         {
             await Poll.UntilAsync(() => StatusAsync(http, manifest), status => status == HttpStatusCode.OK, Smoke.Within, manifest);
-            var video = await HlsVideo.OpenAsync(new(http.BaseAddress!, manifest));
+            var video = await HlsVideo.OpenAsync(new(http.BaseAddress!, manifest), isOfRelease: _played.Count == 0);
             Assert.NotEmpty(video.Video);
             await ReadAsync(video.Manifest);
             hashes.Add(
                 await Scripts.RunAsync(
                     ".",
                     "ffmpeg",
-                    ["-nostdin", "-v", "error", "-xerror", .. video.Input, "-f", "hash", "-"],
+                    ["-nostdin", "-v", "error", "-xerror", .. video.Input, "-an", "-fps_mode", "passthrough", "-f", "hash", "-"],
                     Smoke.Within
                 )
             );
@@ -162,7 +175,7 @@ internal sealed class StoredData(PausedWork paused)
             Assert.NotEmpty(content);
             if (!content.AsSpan().StartsWith("#EXTM3U"u8))
             {
-                hashes.Add($"{address.AbsolutePath} {Convert.ToHexString(SHA256.HashData(content))}");
+                hashes.Add($"{address.PathAndQuery} {Convert.ToHexString(SHA256.HashData(content))}");
                 return;
             }
 

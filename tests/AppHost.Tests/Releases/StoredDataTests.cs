@@ -6,6 +6,8 @@ namespace AppHost.Tests.Releases;
 [Trait("Category", "Soak")]
 public sealed class StoredDataTests : IAsyncLifetime
 {
+    private static readonly (string, string) _noRepairs = ("Encoding__RepairSpareBytes", "0");
+
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("videoplatform-release-");
     private PausedWork _paused = null!;
 
@@ -31,7 +33,7 @@ public sealed class StoredDataTests : IAsyncLifetime
     {
         var data = await WriteAsync(commit);
 
-        await using (var upgraded = Start(AppHostProcess.Program, OldState, []))
+        await using (var upgraded = Start(AppHostProcess.Program, OldState, [], _noRepairs))
         {
             await data.CheckAsync(await upgraded.HealthyAsync());
             ReleaseRecords.AssertKept(commit, ReleaseRecords.EndpointsFile, ShapesOf(upgraded));
@@ -50,7 +52,8 @@ public sealed class StoredDataTests : IAsyncLifetime
         var endpoints = await moved.HealthyAsync();
         await RunAsync(CurrentTool, moved, state, "verify", Backups);
         await RunAsync(CurrentTool, moved, state, "restore", Backups);
-        await data.CheckAsync(endpoints);
+        await data.CheckAsync(endpoints, repairs: true);
+        await data.Timing.CheckRepairedAsync(new(endpoints["gateway"]));
         await data.OptimizeAsync(endpoints);
         await RunAsync(CurrentTool, moved, state, "verify", "--content");
     }
@@ -72,7 +75,7 @@ public sealed class StoredDataTests : IAsyncLifetime
             await Poll.UntilAsync(() => written.All(file => File.Exists(Path.Combine(OldState, file))), Smoke.Within, "its servers");
         }
 
-        await using var upgraded = Start(AppHostProcess.Program, OldState, []);
+        await using var upgraded = Start(AppHostProcess.Program, OldState, [], _noRepairs);
 
         await data.CheckAsync(await upgraded.HealthyAsync());
     }

@@ -20,30 +20,31 @@ public sealed class HlsVideo
     /// <summary>Arguments for ffmpeg and ffprobe to read the video.</summary>
     public IEnumerable<string> Input => HlsTrack.InputOf(Manifest);
 
-    public static async Task<HlsVideo> OpenAsync(Uri manifest)
+    /// <param name="isOfRelease">Whether an earlier release serves it, which does not follow all of today's rules.</param>
+    public static async Task<HlsVideo> OpenAsync(Uri manifest, bool isOfRelease = false)
     {
         var tracks = new List<HlsTrack>();
-        var lines = await HlsTrack.LinesAsync(manifest);
+        var lines = await HlsTrack.LinesAsync(manifest, isOfRelease);
         for (var i = 0; i < lines.Length; i++)
         {
             if (lines[i].StartsWith("#EXT-X-MEDIA:", StringComparison.Ordinal))
             {
                 var attributes = HlsTrack.AttributesOf(lines[i]);
-                tracks.Add(await HlsTrack.OpenAsync(new(manifest, attributes["URI"]), attributes));
+                tracks.Add(await HlsTrack.OpenAsync(new(manifest, attributes["URI"]), attributes, isOfRelease));
             }
             else if (lines[i].StartsWith("#EXT-X-STREAM-INF:", StringComparison.Ordinal))
             {
-                tracks.Add(await HlsTrack.OpenAsync(new(manifest, lines[i + 1]), HlsTrack.AttributesOf(lines[i])));
+                tracks.Add(await HlsTrack.OpenAsync(new(manifest, lines[i + 1]), HlsTrack.AttributesOf(lines[i]), isOfRelease));
             }
         }
 
         foreach (var line in lines.Where(line => line.StartsWith("#EXT-X-I-FRAME-STREAM-INF:", StringComparison.Ordinal)))
         {
-            await HlsTrack.LinesAsync(new(manifest, HlsTrack.AttributesOf(line)["URI"]));
+            await HlsTrack.LinesAsync(new(manifest, HlsTrack.AttributesOf(line)["URI"]), isOfRelease);
         }
 
         Assert.True(
-            tracks.DistinctBy(track => track.TargetSeconds).Count() <= 1,
+            isOfRelease || tracks.DistinctBy(track => track.TargetSeconds).Count() <= 1,
             $"RFC 8216, 6.2.4: one target duration for all of {manifest}"
         );
         return new(manifest, tracks);
@@ -80,10 +81,14 @@ public sealed record HlsTrack(
         playlist.IsFile ? ["-allowed_extensions", "ALL", "-i", playlist.LocalPath] : ["-i", playlist.AbsoluteUri];
 
     /// <summary>Reads a playlist and checks it against <see cref="HlsRules"/>.</summary>
-    internal static async Task<string[]> LinesAsync(Uri playlist)
+    internal static async Task<string[]> LinesAsync(Uri playlist, bool isOfRelease)
     {
         var text = Encoding.UTF8.GetString(await ReadAsync(playlist));
-        HlsRules.Check(playlist.ToString(), text);
+        if (!isOfRelease)
+        {
+            HlsRules.Check(playlist.ToString(), text);
+        }
+
         return text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
     }
 
@@ -92,11 +97,11 @@ public sealed record HlsTrack(
             .Attributes(line[(line.IndexOf(':', StringComparison.Ordinal) + 1)..])
             .ToDictionary(values => values.Key, values => values.Single().Trim('"'), StringComparer.Ordinal);
 
-    internal static async Task<HlsTrack> OpenAsync(Uri playlist, IReadOnlyDictionary<string, string> attributes)
+    internal static async Task<HlsTrack> OpenAsync(Uri playlist, IReadOnlyDictionary<string, string> attributes, bool isOfRelease)
     {
         var name = Path.GetFileNameWithoutExtension(playlist.AbsolutePath);
         var (seconds, target, init, segments) = (0d, 0, Array.Empty<byte>(), new List<HlsSegment>());
-        foreach (var line in await LinesAsync(playlist))
+        foreach (var line in await LinesAsync(playlist, isOfRelease))
         {
             if (line.StartsWith("#EXT-X-TARGETDURATION:", StringComparison.Ordinal))
             {
