@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Live;
 using Processing.Worker.Tasks;
 using VideoPlatform.Media.Live;
@@ -16,6 +17,9 @@ internal sealed class RecordedParts(
     /// <summary>Name prefix of a worker's pieces in which all sound is filled-in silence.</summary>
     public const string Mute = "mute";
 
+    /// <summary>A worker stores a piece with each live segment.</summary>
+    private const double PulledPieceSeconds = 2;
+
     public async Task<List<RecordedPart>> DownloadAsync(ClaimedSession session, string folder, RecordingLosses losses, CancellationToken ct)
     {
         var pieces = (await recordings.PiecesAsync(session.StreamId, ct)).ToLookup(piece => piece.Generation);
@@ -24,6 +28,7 @@ internal sealed class RecordedParts(
         // A part that ffprobe fails on each time must not cost the others.
         InputProbe probe = new(ffmpeg, time) { ThrowsIfUnsure = session.Attempt < LiveRecordings.Attempts };
         List<RecordedPart> parts = [];
+        RecordedPiece? pulled = null;
         foreach (var generation in pieces.Select(each => each.Key).Union(pushes.Keys).Order())
         {
             var end = 0L;
@@ -32,6 +37,13 @@ internal sealed class RecordedParts(
                 var prefix = Path.Combine(folder, $"generation-{generation}-{index}");
                 if ((run[0].Range, run[^1].Range) is not ({ } first, { } last))
                 {
+                    if (pulled is not null && LeaseOf(pulled) != LeaseOf(run[0]))
+                    {
+                        losses.Add((run[0].StoredAt - pulled.StoredAt).TotalSeconds - PulledPieceSeconds, RecordingLosses.OtherWorker);
+                    }
+
+                    pulled = run[^1];
+                    losses.Position += (pulled.StoredAt - run[0].StoredAt).TotalSeconds + PulledPieceSeconds;
                     parts.Add(await ConcatAsync(run, $"{prefix}.ts", ct));
                     continue;
                 }
@@ -46,6 +58,8 @@ internal sealed class RecordedParts(
         }
 
         return parts;
+
+        string LeaseOf(RecordedPiece piece) => piece.Key[ObjectKeys.Stream(session.StreamId).Length..].Split('/')[0];
     }
 
     /// <summary>Splits a generation where a piece does not continue the one before it.</summary>

@@ -5,6 +5,7 @@ internal sealed class RecordingLosses
 {
     public const string NotKept = "The server ran out of space for it, or stopped before it was stored.";
     public const string CutOff = "A server's failure or a takedown cut the recording off there, so more may be missing.";
+    public const string OtherWorker = "Another worker had to take over the input there. Length and time are estimates.";
     public const string NoKeyFrame = "The video had no key frame there.";
 
     private const int MaxListed = 20;

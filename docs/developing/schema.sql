@@ -362,6 +362,7 @@ create table live_recordings (
     bytes bigint not null,
     start_milliseconds bigint,
     end_milliseconds bigint,
+    stored_at timestamp with time zone not null default now(),
     PRIMARY KEY (stream_id, sequence),
     FOREIGN KEY (stream_id) REFERENCES live_sessions(stream_id) ON DELETE CASCADE
 );

@@ -7,7 +7,7 @@ namespace Lifecycle.Store.Live;
 
 /// <summary>A piece of the recorded input: of a generation's transport stream, or of a push's FLV tags.</summary>
 /// <param name="Range">Only of a push.</param>
-public sealed record RecordedPiece(int Generation, string Key, long Bytes, PushRange? Range = null);
+public sealed record RecordedPiece(int Generation, string Key, long Bytes, PushRange? Range, DateTime StoredAt);
 
 /// <summary>Turns the recording of a finished broadcast into a video.</summary>
 public sealed class LiveRecordings(LifecycleDatabase database, StreamTransitions moves, IOptions<VideoOptions> options)
@@ -20,7 +20,7 @@ public sealed class LiveRecordings(LifecycleDatabase database, StreamTransitions
     public async Task<IReadOnlyList<RecordedPiece>> PiecesAsync(string streamId, CancellationToken ct) =>
         await database.Source.ListAsync(
             """
-            select generation, object_key, bytes, start_milliseconds, end_milliseconds from live_recordings
+            select generation, object_key, bytes, start_milliseconds, end_milliseconds, stored_at from live_recordings
             where stream_id = $1 order by sequence
             """,
             [streamId],
@@ -28,7 +28,8 @@ public sealed class LiveRecordings(LifecycleDatabase database, StreamTransitions
                 row.GetInt32(0),
                 row.GetString(1),
                 row.GetInt64(2),
-                row.IsDBNull(3) ? null : new(row.GetInt64(3), row.GetInt64(4))
+                row.IsDBNull(3) ? null : new(row.GetInt64(3), row.GetInt64(4)),
+                row.GetDateTime(5)
             ),
             ct
         );

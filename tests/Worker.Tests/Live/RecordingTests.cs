@@ -21,11 +21,14 @@ public sealed class RecordingTests(Servers servers)
         await using var store = await servers.CreateStoreAsync(Ct);
         var kinds = generations.Split(' ');
         var id = await EndedAsync(store, kinds);
+        await store.ExecuteAsync("update live_recordings set stored_at = now() + generation * interval '12 s'");
         await using var worker = WorkerProcess.Start(store);
         var source = await store.RecordingAsync(id, _patience);
 
         var (pictures, sound) = (await TimesAsync(source, "v"), await TimesAsync(source, "a"));
         Assert.Equal(kinds.Length * Seconds * 25, pictures.Count);
+        const string Losses = "select coalesce(left(array_to_string(recording_losses, ''), 47), '') from videos";
+        Assert.Equal(kinds.Length > 2 ? "10.0 s of the broadcast are missing at 00:00:04" : "", await store.ScalarAsync<string>(Losses));
         Assert.Equal(hasSound, sound.Count > 0);
         Assert.All(pictures.Zip(pictures.Skip(1)), pair => Assert.InRange(pair.Second - pair.First, 0.01, 0.2));
         Assert.All(sound.Zip(sound.Skip(1)), pair => Assert.InRange(pair.Second - pair.First, 0, 0.2));
@@ -44,7 +47,7 @@ public sealed class RecordingTests(Servers servers)
         Assert.Equal(0, await store.ScalarAsync<long>("select count(*) from videos"));
     }
 
-    /// <summary>Stores each generation in two pieces, and ends the stream.</summary>
+    /// <summary>Stores each generation in two pieces, the third as another worker, and ends the stream.</summary>
     private static async Task<string> EndedAsync(TestStore store, string[] generations)
     {
         var id = await store.ProvisionAsync("rtmp://127.0.0.1/live/x");
@@ -62,7 +65,11 @@ public sealed class RecordingTests(Servers servers)
             var content = await File.ReadAllBytesAsync(path, Ct);
             foreach (var piece in content.Chunk((content.Length / 2) + 1))
             {
-                var key = ObjectKeys.StreamOutput(id, 1, $"{(kind == "silence" ? RecordedParts.Mute : "input")}-{++sequence}.ts");
+                var key = ObjectKeys.StreamOutput(
+                    id,
+                    1 + (index / 2),
+                    $"{(kind == "silence" ? RecordedParts.Mute : "input")}-{++sequence}.ts"
+                );
                 await store.Get<ObjectStore>().PutAsync(key, new MemoryStream(piece), Ct);
                 await store.ExecuteAsync(
                     "insert into live_recordings (stream_id, sequence, generation, object_key, bytes) values ($1, $2, $3, $4, $5)",
