@@ -33,6 +33,7 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["scale"] = ScaleBench.RunAsync,
     ["quality"] = QualityBench.RunAsync,
     ["copy"] = CopyBench.RunAsync,
+    ["edit"] = EditBench.RunAsync,
     ["costs"] = CostsBench.RunAsync,
 };
 if (args is not [var name, ..] || !benches.TryGetValue(name, out var bench))
