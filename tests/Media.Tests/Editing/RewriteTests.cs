@@ -19,7 +19,9 @@ public sealed class RewriteTests
     private const string Sweep = "aevalsrc='0.5*sin(2*PI*(200+5*t)*t)':s=48000:d=20";
     private const int Rate = 48_000;
 
-    private static readonly MediaSettings _settings = new MediaSettings { Ladder = [new(96, 900), new(48, 300)] }.ForStreaming(
+    /// <summary>At the usual bit rate, the sweep's coding noise is as large as an offset of one sample.</summary>
+    private static readonly MediaSettings _clear = new() { AudioKbps = 256, PrimesAudio = true };
+    private static readonly MediaSettings _settings = (_clear with { Ladder = [new(96, 900), new(48, 300)] }).ForStreaming(
         namesRungs: true
     );
     private static readonly Lazy<Task<Published>> _plain = new(async () =>
@@ -77,9 +79,7 @@ public sealed class RewriteTests
     {
         const string SuitsAv1 = "mandelbrot=s=160x64:r=12:maxiter=64,trim=duration=20,gblur=sigma=1,format=yuv420p";
         var source = await SourceAsync("-preset ultrafast -qp 10", SuitsAv1);
-        var old = (
-            await new Optimizer(source, await Pipeline.RunAsync(source, new() { Preset = "ultrafast", PrimesAudio = true })).RunAsync()
-        )!;
+        var old = (await new Optimizer(source, await Pipeline.RunAsync(source, _clear with { Preset = "ultrafast" })).RunAsync())!;
         var video = await RewriteAsync(old, 5.2, 15.4);
         Assert.Equal(["96p", "96p-av1"], old.Catalogue.Optimization!.Renditions.Select(each => each.Name));
         Assert.Equal(["96p", "96p-av1"], video.Catalogue.Optimization!.Renditions.Select(each => each.Name));
@@ -151,7 +151,7 @@ public sealed class RewriteTests
     private static Task<string> SourceAsync(string options, string picture = "testsrc2=s=160x64:r=12:d=20") =>
         Clips.MakeAsync(
             "mp4",
-            $"-c:v libx264 -g 24 -sc_threshold 0 -pix_fmt yuv420p {options} -c:a aac",
+            $"-c:v libx264 -g 24 -sc_threshold 0 -pix_fmt yuv420p {options} -c:a aac -b:a 128k",
             $"{Numbered}{picture}[p];[n][p]vstack",
             Sweep
         );
