@@ -19,10 +19,17 @@ globalThis.loadVideo = async (name, manifest) => {
   await video.play();
   video.pause();
   const canvas = document.createElement('canvas').getContext('2d');
+  // Polled, because Chromium sometimes leaves out the frame callback after a seek in a paused video.
+  const frameTime = () => {
+    const frame = new VideoFrame(video);
+    const { timestamp } = frame;
+    frame.close();
+    return timestamp;
+  };
   globalThis.shownAt = async seconds => {
+    const before = frameTime();
     video.currentTime = seconds;
-    await new Promise(resolve => video.requestVideoFrameCallback(resolve));
-    while (video.seeking) await pause();
+    while (video.seeking || frameTime() === before) await pause();
     await pause();
     canvas.drawImage(video, 0, 0);
     const colour = canvas.getImageData(8, 8, 1, 1).data[0] > 128 ? 'white' : 'black';
