@@ -17,8 +17,18 @@ public enum AccessAction
     /// <summary>Download the file of a transcode job.</summary>
     DownloadOutput,
 
-    /// <summary>Read everything about it, change it, share it and delete it.</summary>
+    /// <summary>Change its details, captions, chapters, poster, trim and order, and see its figures.</summary>
+    Edit,
+
+    /// <summary>Do everything else, such as changing its audience and deleting it.</summary>
     Manage,
+}
+
+/// <summary>What an owner has granted to a person or a group.</summary>
+public enum GrantRole
+{
+    Viewer,
+    Editor,
 }
 
 /// <summary>A video, playlist, stream or channel, as far as access depends on it.</summary>
@@ -55,6 +65,9 @@ public sealed record Principal(Guid? UserId = null, bool IsAdmin = false, bool I
 
     public PlaybackGrant? Grant { get; init; }
 
+    /// <summary>The highest role that its grants give it for the resource.</summary>
+    public GrantRole? Role { get; init; }
+
     /// <summary>Whether it has sent the stream's entitlement, or the upload token that made the video.</summary>
     public bool KnowsSecret { get; init; }
 
@@ -85,6 +98,8 @@ public static class AccessRules
         || (caller.UserId is not null && caller.UserId == resource.OwnerId)
         || (action, resource.Visibility) switch
         {
+            (Find or Watch, _) when caller.Role is not null => true,
+            (Edit, _) when caller.Role is GrantRole.Editor => true,
             (Find, Public) => resource.Entitlement is null,
             (Find, Internal) => caller.IsSignedIn,
             (Watch, Public or Unlisted) when resource.Entitlement is null => true,
@@ -92,7 +107,7 @@ public static class AccessRules
             (Watch, _) => caller.Grant is not null || caller.KnowsSecret,
             (Download, _) => caller.Grant is { MayDownload: true } || (resource.AllowsDownload && caller.May(Watch, resource)),
             (DownloadOutput, _) => caller.Grant is { MayDownload: true },
-            (Manage, _) => resource.IsOpenToAll,
+            (Edit or Manage, _) => resource.IsOpenToAll,
             _ => false,
         };
 

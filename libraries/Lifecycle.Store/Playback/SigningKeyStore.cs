@@ -3,7 +3,7 @@ namespace Lifecycle.Store.Playback;
 public static class PlaybackStoreServices
 {
     public static IServiceCollection AddPlaybackStore(this IServiceCollection services) =>
-        services.AddLifecycleDatabase().AddStore<SigningKeyStore>().AddStore<PlaybackAccess>();
+        services.AddLifecycleDatabase().AddStore<SigningKeyStore>().AddStore<GrantedRoles>().AddStore<PlaybackAccess>();
 }
 
 /// <param name="PublicKey">SubjectPublicKeyInfo of a P-256 key.</param>

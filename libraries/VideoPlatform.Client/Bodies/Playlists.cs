@@ -12,6 +12,9 @@ public sealed record PlaylistInfo
     public AuthorInfo? Author { get; init; }
     public bool Editable { get; init; }
 
+    /// <summary><c>viewer</c> or <c>editor</c> if a grant gives the caller access. Null for the owner and for admins.</summary>
+    public string? Role { get; init; }
+
     /// <returns>The next video that can be played.</returns>
     public Video? After(Guid videoId) =>
         Videos.SkipWhile(video => video.Id != videoId).Skip(1).FirstOrDefault(video => video.Source is not null);

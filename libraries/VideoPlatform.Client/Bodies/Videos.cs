@@ -43,6 +43,9 @@ public sealed record Video
     public IReadOnlyList<MomentInfo> Moments { get; init; } = [];
     public DateTimeOffset? DeletedAt { get; init; }
 
+    /// <summary><c>viewer</c> or <c>editor</c> if a grant gives the caller access. Null for the owner and for admins.</summary>
+    public string? Role { get; init; }
+
     public TakedownInfo? Takedown { get; init; }
 
     public OwnerInfo? Owner { get; init; }
