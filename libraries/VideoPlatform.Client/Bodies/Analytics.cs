@@ -21,3 +21,8 @@ public sealed record ViewingInfo(
 public sealed record StartupInfo(int? UpToMs, long Views);
 
 public sealed record RetentionInfo(int Version, double? Duration, long Views, IReadOnlyList<long> Parts);
+
+/// <param name="Videos">In the playlist's order.</param>
+public sealed record PlaylistAnalyticsInfo(ViewingInfo Total, IReadOnlyList<ViewingInfo> Days, IReadOnlyList<VideoViewingInfo> Videos);
+
+public sealed record VideoViewingInfo(Guid VideoId, string Title, ViewingInfo Total);

@@ -38,6 +38,9 @@ public sealed record Video
     public IReadOnlyList<DownloadInfo> Downloads { get; init; } = [];
     public string? Highlight { get; init; }
 
+    /// <summary>Of the last two years. Only in a list with <see cref="VideoCriteria.Views"/>, for owners, editors and admins.</summary>
+    public long? Views { get; init; }
+
     public IReadOnlyList<CaptionAddress> Captions { get; init; } = [];
 
     public IReadOnlyList<MomentInfo> Moments { get; init; } = [];
@@ -114,7 +117,7 @@ public sealed record VideoEdit(
 }
 
 /// <param name="Q">Words to search for.</param>
-/// <param name="Scope">own or own_and_public. Without it, an admin gets all videos.</param>
+/// <param name="Scope">own, own_and_public, shared or findable. Without it, an admin gets all videos.</param>
 public sealed record VideoCriteria(
     string? Q = null,
     string? Status = null,
@@ -125,7 +128,14 @@ public sealed record VideoCriteria(
     string? Owner = null,
     DateTimeOffset? CreatedAfter = null,
     DateTimeOffset? CreatedBefore = null
-);
+)
+{
+    /// <summary>Only the videos in this playlist.</summary>
+    public Guid? PlaylistId { get; init; }
+
+    /// <summary>Whether to fill <see cref="Video.Views"/>.</summary>
+    public bool? Views { get; init; }
+}
 
 /// <param name="Status">The HTTP status for this video.</param>
 public sealed record BatchOutcome(string? Id, int Status, string? Detail);

@@ -112,7 +112,7 @@ internal static class PublicVideoRoutes
             .AllowAnonymous()
             .Describe("listPublicVideos", "List the videos that can be played and are public, newest first")
             .Note("With a login's token, the list also has internal videos, with playback tokens in their addresses.")
-            .Reads(VideoRoutes.Search, VideoRoutes.Tag)
+            .Reads(VideoListRoute.Search, VideoListRoute.Tag)
             .Reads(Parameters.Paging)
             .Returns<PublicVideosBody>(200, "A page of videos.", $$"""{"videos":[{{VideoExample}}],{{Example.Next}}}""");
         routes
