@@ -116,6 +116,13 @@ public static class AccessRules
         video.Visibility >= audience.Visibility
         && (!audience.Visibility.NeedsToken() || viewer.Grant?.IssuedAt * 1000 <= audience.Until.ToUnixTimeMilliseconds());
 
+    /// <summary>Returns a role's name in the API and in the database.</summary>
+    public static string Name(this GrantRole role) => role == GrantRole.Editor ? "editor" : "viewer";
+
+    /// <summary>Returns the role that a response names: none for the owner and for admins.</summary>
+    public static string? RoleFor(this Principal caller, AccessResource resource) =>
+        caller.May(Manage, resource) ? null : caller.Role?.Name();
+
     /// <summary>Returns the visibilities that a list of other accounts' content has for the caller.</summary>
     public static Visibility[] Findable(this Principal caller) =>
         Array.FindAll(Enum.GetValues<Visibility>(), each => caller.AsStranger().May(Find, new(null, each)));

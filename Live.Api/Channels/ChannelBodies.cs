@@ -34,6 +34,7 @@ public sealed record ChannelRequest(
 /// <param name="PlaybackUrl">Redirects to the running broadcast, or else to the last one.</param>
 /// <param name="Refusal">Why the last push with the right key started no broadcast.</param>
 /// <param name="Broadcast">The running broadcast, or else the last one.</param>
+/// <param name="Role">editor for an editor, who gets no key and no broadcast. Otherwise absent.</param>
 public sealed record ChannelBody(
     string Id,
     string Title,
@@ -55,7 +56,8 @@ public sealed record ChannelBody(
     StreamBody? Broadcast,
     string? TimeZone,
     bool PrivateRecordings,
-    string? PosterUrl
+    string? PosterUrl,
+    string? Role = null
 );
 
 public sealed record ChannelsBody(IReadOnlyList<ChannelBody> Channels);
@@ -89,6 +91,21 @@ internal sealed class ChannelBodies(StreamKeys keys, StreamStore streams, Stream
             s.PrivateRecordings,
             ChannelIds.PosterPath(id, channel.PosterAt)
         );
+    }
+
+    public async Task<ChannelBody> ForAsync(Principal caller, LiveChannel channel, CancellationToken ct)
+    {
+        var body = await OfAsync(channel, ct);
+        return caller.May(AccessAction.Manage, channel.Resource)
+            ? body
+            : body with
+            {
+                PushUrl = null,
+                PushUrls = null,
+                Refusal = null,
+                Broadcast = null,
+                Role = caller.Role?.Name(),
+            };
     }
 
     public async Task<StreamsBody> BroadcastsAsync(string channelId, string? after, int count, CancellationToken ct)

@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Access;
 using Live.Api.Streams;
 using VideoPlatform.Accounts;
 
@@ -45,23 +46,29 @@ internal static class ChannelRoutes
         var own = all.MapGroup("").AddEndpointFilter(OwnerFilter.RequireAsync);
         OperationDoc[] operations =
         [
-            own.MapGet(One, async (string channelId, ChannelStore store, ChannelBodies bodies, CancellationToken ct) =>
-                    await ShowAsync(await store.FindAsync(channelId, ct), bodies, ct)
+            own.MapGet(One, async (string channelId, HttpRequest http, ChannelStore store, ChannelBodies bodies, CancellationToken ct) =>
+                    await ShowAsync(await store.FindAsync(channelId, ct), http, bodies, ct)
                 )
+                .AllowEditors()
                 .Describe("GetChannel", "Get a channel with its key and its latest broadcast")
                 .Returns<ChannelBody>(200, "The channel.", Example),
             own.MapPatch(One, UpdateAsync)
+                .AllowEditors()
                 .Describe("UpdateChannel", "Change a channel's settings")
                 .Takes<ChannelRequest>("""{"rehearsal":false}""")
                 .Returns<ChannelBody>(200, "The channel.", Example)
                 .Fails(400, "The body is invalid; the issues say why.", "Validation failed.", "rehearsal must be true or false."),
-            own.MapPost($"{One}/rotate-key", async (string channelId, ChannelStore store, ChannelBodies bodies, CancellationToken ct) =>
-                    await ShowAsync(await store.RotateKeyAsync(channelId, ct), bodies, ct)
+            own.MapPost(
+                    $"{One}/rotate-key",
+                    async (string channelId, HttpRequest http, ChannelStore store, ChannelBodies bodies, CancellationToken ct) =>
+                        await ShowAsync(await store.RotateKeyAsync(channelId, ct), http, bodies, ct)
                 )
                 .Describe("RotateChannelKey", "Replace the key; an encoder that uses the old one is disconnected")
                 .Returns<ChannelBody>(200, "The channel with its new key.", Example),
-            own.MapPost($"{One}/end", async (string channelId, ChannelStore store, ChannelBodies bodies, CancellationToken ct) =>
-                    await ShowAsync(await store.EndAsync(channelId, ct), bodies, ct)
+            own.MapPost(
+                    $"{One}/end",
+                    async (string channelId, HttpRequest http, ChannelStore store, ChannelBodies bodies, CancellationToken ct) =>
+                        await ShowAsync(await store.EndAsync(channelId, ct), http, bodies, ct)
                 )
                 .Describe("EndChannelBroadcast", "End the broadcast without waiting for the reconnect window")
                 .Returns<ChannelBody>(200, "The channel, also if nothing was running.", Example),
@@ -124,7 +131,14 @@ internal static class ChannelRoutes
         }
 
         var (change, refusal) = await ReadAsync(http, channel.OwnerId, channel.Settings, store, ct);
-        return refusal ?? await ShowAsync(await store.UpdateAsync(channelId, change, ct), bodies, ct);
+        if (refusal is null && !OwnerFilter.CallerOf(http).May(AccessAction.Manage, channel.Resource))
+        {
+            var asked = change;
+            change = old => old with { Title = asked(old).Title, NextStartAt = asked(old).NextStartAt };
+            refusal = change(channel.Settings) == asked(channel.Settings) ? null : OwnerFilter.OwnerOnly();
+        }
+
+        return refusal ?? await ShowAsync(await store.UpdateAsync(channelId, change, ct), http, bodies, ct);
     }
 
     private static async Task<IResult> BroadcastsAsync(string channelId, HttpRequest http, ChannelBodies bodies, CancellationToken ct) =>
@@ -156,8 +170,10 @@ internal static class ChannelRoutes
         return (settings => ChannelFields.Apply(body, settings, new()), unreadable ?? issues.Refusal);
     }
 
-    private static async Task<IResult> ShowAsync(LiveChannel? channel, ChannelBodies bodies, CancellationToken ct) =>
-        channel is null ? NotFound() : PlainJson.Answer(await bodies.OfAsync(channel, ct), ChannelBodyJson.Default.ChannelBody, Json);
+    private static async Task<IResult> ShowAsync(LiveChannel? channel, HttpRequest http, ChannelBodies bodies, CancellationToken ct) =>
+        channel is null
+            ? NotFound()
+            : PlainJson.Answer(await bodies.ForAsync(OwnerFilter.CallerOf(http), channel, ct), ChannelBodyJson.Default.ChannelBody, Json);
 
     private static MessageResult NotFound() => new(Status404NotFound, Unknown, []);
 }

@@ -4,7 +4,7 @@ using Upload.Api.Uploads.Tokens;
 namespace Upload.Api.Status;
 
 /// <summary>Lets those follow a video who can watch it, and the client that uploaded it with an upload token.</summary>
-internal sealed class StatusAccess(PlaybackAccess playback, UploadTokens uploads)
+internal sealed class StatusAccess(PlaybackAccess playback, GrantedRoles roles, UploadTokens uploads)
 {
     /// <summary>For docs/administering/security.md.</summary>
     public static RouteAccess Who { get; } = new("those who may watch the video, and its upload token");
@@ -17,6 +17,7 @@ internal sealed class StatusAccess(PlaybackAccess playback, UploadTokens uploads
     {
         var hasMade = await UploadTokenAccess.HasMadeAsync(uploads, token, video.VideoId, ct);
         var caller = Caller.PrincipalOf(Caller.Of(context.User)) with { KnowsSecret = hasMade };
+        caller = await roles.ForVideoAsync(caller, video.Resource!, ct);
         return await playback.WatchAsync(video.Resource!, context.Request, ct, caller) is { } viewer ? viewer.Grant?.Query ?? "" : null;
     }
 }

@@ -11,7 +11,7 @@ revoke update on audit_log from upload_api;
 
 -- Live streams: knows who calls, not their passwords, and changes no account.
 grant select (id, email, role, api_key_version, tier, daily_quota, created_at, closed_at, disabled_at) on users to live_api;
-grant select on logins to live_api;
+grant select on logins, user_grants to live_api;
 grant insert on audit_log to live_api, processing_worker;
 grant select on storage_quotas, account_usage, video_usage to live_api;
 grant select (video_id, kind, total_size) on upload_sessions to live_api;
@@ -52,6 +52,7 @@ grant select (job_id) on dead_letters to streaming_api;
 grant select, insert, update on video_views, viewing_days, viewing_batches to streaming_api;
 grant select on captions to streaming_api;
 grant select (id, owner_id, public_key) on signing_keys to streaming_api;
+grant select on grantees, user_grants, granted_videos, linked_videos to streaming_api;
 
 -- The triggers that keep totals run with the owner's rights. No service may call their functions, or attach them to a table of its own.
 revoke execute on all functions in schema public from public;

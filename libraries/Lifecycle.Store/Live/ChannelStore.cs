@@ -1,3 +1,4 @@
+using Lifecycle.Store.Playback;
 using Lifecycle.Store.Videos;
 
 namespace Lifecycle.Store.Live;
@@ -31,7 +32,7 @@ public sealed record LiveChannel(
 }
 
 /// <summary>Keeps channels. A channel is locked before its broadcast, so a change and a push never overlap.</summary>
-public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates streams)
+public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates streams, GrantedRoles roles)
 {
     public const int MaxPerOwner = 20;
 
@@ -57,10 +58,10 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
     public Task<LiveChannel?> FindAsync(string id, CancellationToken ct) =>
         database.Source.FirstAsync($"select {Columns} from channels where id = $1", [id], Map, ct);
 
-    /// <returns><see langword="null"/> if there is none, or the caller may not manage it.</returns>
-    public async Task<LiveChannel?> FindManagedAsync(string? id, Principal caller, CancellationToken ct) =>
-        ChannelIds.IsValid(id) && await FindAsync(id, ct) is { } channel && caller.May(AccessAction.Manage, channel.Resource)
-            ? channel
+    /// <returns>The channel, and the caller with its role for it. <see langword="null"/> if there is none.</returns>
+    public async Task<(LiveChannel Channel, Principal Caller)?> FindForAsync(string? id, Principal caller, CancellationToken ct) =>
+        ChannelIds.IsValid(id) && await FindAsync(id, ct) is { } channel
+            ? (channel, await roles.ForChannelAsync(caller, channel.Resource, ct))
             : null;
 
     public Task<List<LiveChannel>> ListAsync(Guid ownerId, CancellationToken ct) =>

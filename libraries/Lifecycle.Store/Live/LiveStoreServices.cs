@@ -1,5 +1,6 @@
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Objects;
+using Lifecycle.Store.Playback;
 
 namespace Lifecycle.Store.Live;
 
@@ -24,6 +25,7 @@ public static class LiveStoreServices
             .AddStore<StreamStore>()
             .AddStore<StreamUpdates>()
             .AddStore<IngestPresence>()
+            .AddStore<GrantedRoles>()
             .AddStore<ChannelStore>()
             .AddStore<ChannelBroadcasts>()
             .AddStore<UnattendedBroadcasts>()

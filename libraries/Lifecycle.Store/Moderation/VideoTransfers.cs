@@ -58,6 +58,7 @@ public sealed class VideoTransfers(LifecycleDatabase database)
             with ordered as (update video_order set owner_id = $2 where video_id = any($1)),
             worded as (update video_words set owner_id = $2 where video_id = any($1)),
             spoken as (update spoken_words set owner_id = $2 where video_id = any($1)),
+            added as (update playlist_entries set added_by = $2 where video_id = any($1) and added_by = $3),
             sessions as (delete from upload_sessions where video_id = any($1)),
             tokens as (delete from upload_tokens where owner_id = $3 and video_id = any($1)),
             keys as (delete from idempotency_keys where video_id = any($1))

@@ -12,6 +12,19 @@ public sealed class GrantedRoles(LifecycleDatabase database)
     public ValueTask<Principal> ForChannelAsync(Principal caller, AccessResource channel, CancellationToken ct) =>
         ReadAsync(caller, channel, "user_grants where channel_id = $2", ct);
 
+    /// <returns>A function that gives the caller with its role for one of the videos.</returns>
+    public async Task<Func<AccessResource, Principal>> ForVideosAsync(
+        Principal caller,
+        IEnumerable<AccessResource> videos,
+        CancellationToken ct
+    )
+    {
+        var roles = await OfVideosAsync(caller, [.. from video in videos where video.OwnerId != caller.UserId select IdOf(video)], ct);
+        return video => caller with { Role = roles.GetValueOrDefault(IdOf(video)) };
+
+        static Guid IdOf(AccessResource video) => Guid.Parse(video.Id!);
+    }
+
     /// <returns>The roles for those of the videos that have one.</returns>
     public async Task<IReadOnlyDictionary<Guid, GrantRole?>> OfVideosAsync(Principal caller, Guid[] videoIds, CancellationToken ct) =>
         caller.UserId is null || videoIds.Length == 0
@@ -24,6 +37,22 @@ public sealed class GrantedRoles(LifecycleDatabase database)
                     ct
                 )
             ).ToDictionary();
+
+    /// <summary>Whether the account or share link for which a token was handed out still has access.</summary>
+    internal Task<bool> StillHoldsAsync(PlaybackClaims claims, CancellationToken ct)
+    {
+        Guid? videoId = Guid.TryParse(claims.Sub, out var id) ? id : null;
+        return claims switch
+        {
+            { LinkId: { } link } => ExistsAsync("linked_videos where link_id = $1 and video_id = $2::uuid", link, videoId),
+            { WhileInternal: true } => ExistsAsync("grantees where id = $1", claims.UserId),
+            _ when videoId is null => ExistsAsync("user_grants where user_id = $1 and channel_id = $2", claims.UserId, claims.Sub),
+            _ => ExistsAsync("granted_videos where user_id = $1 and video_id = $2", claims.UserId, videoId),
+        };
+
+        Task<bool> ExistsAsync(string rows, params object?[] values) =>
+            database.Source.ScalarAsync<bool>($"select exists (select from {rows})", values, ct);
+    }
 
     internal static GrantRole? RoleOf(bool? isEditor) =>
         isEditor switch

@@ -10,7 +10,7 @@ namespace Lifecycle.Store.Playback;
 /// and revoked keys are refused soon. A token with an unknown key waits for the next read, so that a new key works immediately. While the
 /// database is unavailable, the last keys count, because cached videos still play.
 /// </summary>
-public sealed partial class PlaybackAccess(SigningKeyStore store, TimeProvider time, ILogger<PlaybackAccess> logger)
+public sealed partial class PlaybackAccess(SigningKeyStore store, GrantedRoles roles, TimeProvider time, ILogger<PlaybackAccess> logger)
 {
     private const int MaxOwners = 10_000;
 
@@ -22,10 +22,11 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, TimeProvider t
     /// <summary>The interval between reads for unknown keys, which anyone can make up.</summary>
     private static readonly TimeSpan _readEvery = TimeSpan.FromMilliseconds(100);
 
-    private static readonly TimeSpan _readWithin = TimeSpan.FromSeconds(2);
+    /// <summary>How long a token outlasts the access for which it was handed out. Each viewer costs one query in this time.</summary>
+    private static readonly TimeSpan _holdsFor = TimeSpan.FromSeconds(20);
 
-    private readonly ConcurrentDictionary<Guid, OwnerKeys> _owners = new();
-    private readonly ConcurrentDictionary<string, (Guid KeyId, PlaybackClaims Claims)> _verified = new();
+    private readonly ConcurrentDictionary<Guid, CachedRead<IReadOnlyDictionary<Guid, byte[]>>> _owners = new();
+    private readonly ConcurrentDictionary<string, VerifiedToken> _verified = new();
 
     /// <summary>Decides whether a request may watch. A token counts only where one is needed, so open media stays cacheable.</summary>
     /// <param name="caller">Default: no account.</param>
@@ -51,20 +52,21 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, TimeProvider t
     public async ValueTask<Principal> WithTokenAsync(Principal caller, AccessResource media, HttpRequest request, CancellationToken ct) =>
         (string?)request.Query["token"] is { } token
         && media.OwnerId is { } ownerId
-        && await VerifyAsync(token, ownerId, ct) is { } claims
+        && await VerifyAsync(token, ownerId, ct) is { Claims: var claims } verified
         && claims.Allow(media, time.GetUtcNow(), request.HttpContext.Connection.RemoteIpAddress, request.Headers.Referer)
+        && await HoldsAsync(verified, ct)
             ? caller with
             {
                 Grant = new(token, claims.MaxHeight, claims.Download == true) { IssuedAt = claims.IssuedAt },
             }
             : caller;
 
-    private async ValueTask<PlaybackClaims?> VerifyAsync(string token, Guid ownerId, CancellationToken ct)
+    private async ValueTask<VerifiedToken?> VerifyAsync(string token, Guid ownerId, CancellationToken ct)
     {
         if (_verified.TryGetValue(token, out var known))
         {
             // Its key may have been revoked, or belong to another owner.
-            return (await KeysAsync(ownerId, known.KeyId, ct)).ContainsKey(known.KeyId) ? known.Claims : null;
+            return (await KeysAsync(ownerId, known.KeyId, ct)).ContainsKey(known.KeyId) ? known : null;
         }
 
         if (
@@ -77,49 +79,46 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, TimeProvider t
         }
 
         Bound(_verified, MaxVerified);
-        _verified[token] = (keyId, claims);
-        return claims;
+        return _verified[token] = new(keyId, claims, (claims.UserId ?? claims.LinkId) is null ? null : HoldingSince(claims.IssuedAt));
     }
+
+    /// <summary>Access was checked when the token was issued, so the posters of a page that was just loaded need no query.</summary>
+    private CachedRead<bool> HoldingSince(double? issuedAt) =>
+        new(time)
+        {
+            Last =
+                time.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0 - issuedAt is { } age && age >= 0 && age < _holdsFor.TotalSeconds
+                    ? new(true, time.GetTimestamp() - (long)(age * time.TimestampFrequency))
+                    : null,
+        };
+
+    private ValueTask<bool> HoldsAsync(VerifiedToken token, CancellationToken ct) =>
+        token.Holds switch
+        {
+            null => new(true),
+            { Last: { } last } when time.GetElapsedTime(last.At) < _holdsFor => new(last.Value),
+            // The read of the owner's keys has logged an outage.
+            var stale => new(stale.RefreshAsync(within => roles.StillHoldsAsync(token.Claims, within), TimeSpan.Zero, _ => { }, ct)),
+        };
 
     private ValueTask<IReadOnlyDictionary<Guid, byte[]>> KeysAsync(Guid ownerId, Guid keyId, CancellationToken ct)
     {
         if (!_owners.TryGetValue(ownerId, out var owner))
         {
             Bound(_owners, MaxOwners);
-            owner = _owners.GetOrAdd(ownerId, static _ => new());
+            owner = _owners.GetOrAdd(ownerId, static (_, time) => new(time), time);
         }
 
-        return owner.Keys is { } keys && keys.ContainsKey(keyId) && time.GetElapsedTime(owner.ReadAt) < _freshFor
-            ? new(keys)
-            : new(owner.ReadOnce(() => ReadAsync(ownerId, owner)).WaitAsync(ct));
-    }
-
-    private async Task<IReadOnlyDictionary<Guid, byte[]>> ReadAsync(Guid ownerId, OwnerKeys owner)
-    {
-        try
-        {
-            if (owner.Keys is not null && _readEvery - time.GetElapsedTime(owner.ReadAt) is var wait && wait > TimeSpan.Zero)
-            {
-                await Task.Delay(wait, time);
-            }
-
-            using CancellationTokenSource within = new(_readWithin, time);
-            return owner.Keys = await store.PublicKeysAsync(ownerId, within.Token);
-        }
-        catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
-        {
-            if (owner.Keys is not { } last)
-            {
-                throw new TimeoutException("The keys for playback tokens could not be read.", exception);
-            }
-
-            Log.KeysKept(logger, ownerId, exception.Message);
-            return last;
-        }
-        finally
-        {
-            owner.ReadAt = time.GetTimestamp(); // also after a failure, so that not every request waits for the next
-        }
+        return owner.Last is { } last && last.Value.ContainsKey(keyId) && time.GetElapsedTime(last.At) < _freshFor
+            ? new(last.Value)
+            : new(
+                owner.RefreshAsync(
+                    within => store.PublicKeysAsync(ownerId, within),
+                    _readEvery,
+                    why => Log.KeysKept(logger, ownerId, why),
+                    ct
+                )
+            );
     }
 
     /// <summary>Empties a full cache: everything in it can be read or computed again.</summary>
@@ -132,24 +131,8 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, TimeProvider t
         }
     }
 
-    private sealed class OwnerKeys
-    {
-        private readonly Lock _gate = new();
-        private Task<IReadOnlyDictionary<Guid, byte[]>>? _reading;
-
-        public volatile IReadOnlyDictionary<Guid, byte[]>? Keys;
-
-        public long ReadAt;
-
-        /// <summary>Starts a read, or joins the running one. It does not use a request's token, because all requests share it.</summary>
-        public Task<IReadOnlyDictionary<Guid, byte[]>> ReadOnce(Func<Task<IReadOnlyDictionary<Guid, byte[]>>> read)
-        {
-            lock (_gate)
-            {
-                return _reading is { IsCompleted: false } running ? running : _reading = Task.Run(read);
-            }
-        }
-    }
+    /// <param name="Holds">Whether its account or share link still has access. Null if it names neither.</param>
+    private sealed record VerifiedToken(Guid KeyId, PlaybackClaims Claims, CachedRead<bool>? Holds);
 
     private static partial class Log
     {

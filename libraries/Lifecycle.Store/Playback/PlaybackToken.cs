@@ -29,6 +29,14 @@ public sealed record PlaybackClaims(
     /// <summary>When it was issued. Any JSON is accepted, because customers' tokens are valid whatever they have here.</summary>
     public JsonElement? Iat { get; init; }
 
+    /// <summary>The account that it was handed out to. It ends with that account's access.</summary>
+    [JsonPropertyName("vp_user")]
+    public Guid? UserId { get; init; }
+
+    /// <summary>The share link that it was handed out for. It ends when that no longer opens the video.</summary>
+    [JsonPropertyName("vp_link")]
+    public Guid? LinkId { get; init; }
+
     internal double? IssuedAt => Iat is { ValueKind: JsonValueKind.Number } time && time.TryGetDouble(out var seconds) ? seconds : null;
 }
 

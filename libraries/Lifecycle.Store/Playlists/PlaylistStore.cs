@@ -11,7 +11,9 @@ public sealed class PlaylistStore(LifecycleDatabase database)
         select l.id, l.owner_id, l.title, l.description, l.visibility, l.video_ids,
             array(select i.id from unnest(l.video_ids) with ordinality i (id, place),
                 lateral (select owner_id, state from videos where id = i.id offset 0) v
-                where v.owner_id = l.owner_id and v.state = any($1) order by i.place),
+                where v.state = any($1) and (v.owner_id = l.owner_id
+                    or v.owner_id = (select added_by from playlist_entries where playlist_id = l.id and video_id = i.id))
+                order by i.place),
             l.created_at, l.updated_at
         from playlists l join users u on u.id = l.owner_id and u.closed_at is null
         """;
@@ -29,14 +31,28 @@ public sealed class PlaylistStore(LifecycleDatabase database)
             ct
         );
 
+    /// <summary>Lists the playlists that an account owns or edits, newest first.</summary>
+    public Task<List<VideoPlaylist>> ListEditableAsync(Guid userId, Guid? below, int most, CancellationToken ct) =>
+        database.Source.ListAsync(
+            $"""
+            {Select} where l.id < $3 and l.id = any(array(
+                select id from playlists where owner_id = $2
+                union select playlist_id from user_grants where user_id = $2 and role = 'editor'))
+            order by l.id desc limit $4
+            """,
+            [VideoLifecycle.VisibleNames, userId, below ?? Guid.AllBitsSet, most],
+            Map,
+            ct
+        );
+
     /// <summary>Reads the visible videos in the playlist's order.</summary>
     public Task<List<VideoDetails>> VideosAsync(VideoPlaylist playlist, CancellationToken ct) =>
         database.Source.ListAsync(
             $"""
             select {VideoStore.Columns} {VideoStore.Tables}
-            where v.id = any($1) and v.owner_id = $2 and v.state = any($3) order by array_position($1, v.id)
+            where v.id = any($1) and v.state = any($2) order by array_position($1, v.id)
             """,
-            [playlist.VisibleIds.ToArray(), playlist.OwnerId, VideoLifecycle.VisibleNames],
+            [playlist.VisibleIds.ToArray(), VideoLifecycle.VisibleNames],
             VideoStore.Map,
             ct
         );
@@ -51,14 +67,19 @@ public sealed class PlaylistStore(LifecycleDatabase database)
             [id, ownerId, VideoPlaylist.MaxPerOwner],
             ct
         );
-        return added == 0 ? PlaylistOutcome.TooManyPlaylists : await SaveAsync(transaction, id, fill, isNew: true, ct);
+        return added == 0 ? PlaylistOutcome.TooManyPlaylists : await SaveAsync(transaction, id, new(ownerId), fill, isNew: true, ct);
     }
 
     /// <summary>Changes a playlist under a lock, so that no other change is lost.</summary>
-    public async Task<PlaylistOutcome> ChangeAsync(Guid id, Func<VideoPlaylist, VideoPlaylist> change, CancellationToken ct)
+    public async Task<PlaylistOutcome> ChangeAsync(
+        Guid id,
+        Principal caller,
+        Func<VideoPlaylist, VideoPlaylist> change,
+        CancellationToken ct
+    )
     {
         await using var transaction = await database.BeginAsync(ct);
-        return await SaveAsync(transaction, id, change, isNew: false, ct);
+        return await SaveAsync(transaction, id, caller, change, isNew: false, ct);
     }
 
     /// <summary>Deletes a playlist and revokes its share links. Its videos stay.</summary>
@@ -94,6 +115,7 @@ public sealed class PlaylistStore(LifecycleDatabase database)
     private static async Task<PlaylistOutcome> SaveAsync(
         LifecycleTransaction transaction,
         Guid id,
+        Principal caller,
         Func<VideoPlaylist, VideoPlaylist> change,
         bool isNew,
         CancellationToken ct
@@ -106,26 +128,20 @@ public sealed class PlaylistStore(LifecycleDatabase database)
             return PlaylistOutcome.Missing;
         }
 
-        // Videos that can no longer be restored give up their places.
         var next = change(old);
-        var kept = await connection.ListAsync(
+        var owners = await connection.ListAsync(
             """
-            select id, coalesce(owner_id = $2, false) and state = any($3) from videos v
+            select id, owner_id, state = any($2) from videos v
             where id = any($1) and (state <> 'DELETED' or exists (select from restorable_videos r where r.video_id = v.id))
-            order by array_position($1, id)
             """,
-            [next.VideoIds.ToArray(), old.OwnerId, VideoLifecycle.VisibleNames],
-            row => (Id: row.GetGuid(0), CanBeAdded: row.GetBoolean(1)),
+            [old.VideoIds.Union(next.VideoIds).ToArray(), VideoLifecycle.VisibleNames],
+            row => new PlaylistVideo(row.GetGuid(0), row.GetNullable<Guid?>(1), row.GetBoolean(2)),
             ct
         );
-        if (next.VideoIds.Except(old.VideoIds).Any(video => !kept.Contains((video, true))))
+        PlaylistChange edit = new(old, next, caller, owners.ToDictionary(video => video.Id));
+        if (edit.Refusal() is { } refusal)
         {
-            return PlaylistOutcome.ForeignVideo;
-        }
-
-        if (kept.Count > VideoPlaylist.MaxVideos)
-        {
-            return PlaylistOutcome.TooManyVideos;
+            return refusal;
         }
 
         var changed = await connection.ExecuteAsync(
@@ -133,9 +149,18 @@ public sealed class PlaylistStore(LifecycleDatabase database)
             update playlists set title = $2, description = $3, visibility = $4, video_ids = $5, updated_at = now()
             where id = $1 and (title, description, visibility, video_ids) <> ($2, $3, $4, $5)
             """,
-            [id, next.Title, next.Description, next.Visibility.Name(), kept.Select(video => video.Id).ToArray()],
+            [id, next.Title, next.Description, next.Visibility.Name(), edit.Order()],
             ct
         );
+        if (edit.Contributed() is [_, ..] contributed)
+        {
+            await connection.ExecuteAsync(
+                "update playlist_entries set added_by = $3 where playlist_id = $1 and video_id = any($2)",
+                [id, contributed, caller.UserId],
+                ct
+            );
+        }
+
         if (isNew || changed > 0)
         {
             await transaction.AuditAsync(isNew ? "playlist.create" : "playlist.update", id, [("visibility", next.Visibility.Name())], ct);

@@ -1,8 +1,8 @@
 namespace Lifecycle.Store.Playlists;
 
-/// <summary>An ordered list of one account's videos.</summary>
+/// <summary>An ordered list of its owner's videos, and of those that its editors have added.</summary>
 /// <param name="VideoIds">Includes deleted videos, which return to their place if they are restored.</param>
-/// <param name="VisibleIds">Those that clients can see, and that the playlist's owner still owns.</param>
+/// <param name="VisibleIds">Those that clients can see, and whose owner has put them there.</param>
 public sealed record VideoPlaylist(
     Guid Id,
     Guid OwnerId,
@@ -43,8 +43,11 @@ public enum PlaylistOutcome
     Saved,
     Missing,
 
-    /// <summary>A new video does not exist, or belongs to another account.</summary>
+    /// <summary>A new video does not exist, or is not the caller's to add.</summary>
     ForeignVideo,
+
+    /// <summary>An editor has tried to change the visibility, or to remove the video of another account.</summary>
+    OwnerOnly,
     TooManyVideos,
     TooManyPlaylists,
 }

@@ -24,6 +24,9 @@ public sealed record ChannelInfo(
     public bool PrivateRecordings { get; init; }
 
     public string? PosterUrl { get; init; }
+
+    /// <summary><c>editor</c> for an editor, who gets no key. Otherwise null.</summary>
+    public string? Role { get; init; }
 }
 
 public sealed record ChannelList(IReadOnlyList<ChannelInfo> Channels);
@@ -65,4 +68,8 @@ public sealed record ChannelEdit(
 }
 
 /// <param name="Token">A playback token for the channel's status and manifest.</param>
-public sealed record SharedChannel(string Id, string Title, string Token, IReadOnlyList<Video> Recordings);
+public sealed record SharedChannel(string Id, string Title, string Token, IReadOnlyList<Video> Recordings)
+{
+    /// <summary><c>viewer</c> or <c>editor</c>. Null for a share link.</summary>
+    public string? Role { get; init; }
+}

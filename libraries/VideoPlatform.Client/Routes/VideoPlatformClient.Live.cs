@@ -78,6 +78,10 @@ public sealed partial class VideoPlatformClient
     public Task<ChannelInfo> GetChannelAsync(string channelId, CancellationToken ct = default) =>
         SendAsync<ChannelInfo>(new(Get, $"/api/v1/channels/{Segment(channelId)}"), ct);
 
+    /// <summary>Reads a channel that is shared with the account.</summary>
+    public Task<SharedChannel> GetSharedChannelAsync(string channelId, CancellationToken ct = default) =>
+        SendAsync<SharedChannel>(new(Get, $"/api/v1/public/channels/{Segment(channelId)}"), ct);
+
     public Task<ChannelInfo> UpdateChannelAsync(string channelId, ChannelEdit edit, CancellationToken ct = default) =>
         SendAsync<ChannelInfo>(new(Patch, $"/api/v1/channels/{Segment(channelId)}", edit), ct);
 

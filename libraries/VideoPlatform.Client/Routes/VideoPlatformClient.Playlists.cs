@@ -8,6 +8,10 @@ public sealed partial class VideoPlatformClient
     public IAsyncEnumerable<PlaylistInfo> ListPlaylistsAsync(CancellationToken ct = default) =>
         PagesAsync<PlaylistInfo>("/api/v1/playlists", "playlists", ct);
 
+    /// <summary>Lists the account's playlists, and those of which it is an editor.</summary>
+    public IAsyncEnumerable<PlaylistInfo> ListEditablePlaylistsAsync(CancellationToken ct = default) =>
+        PagesAsync<PlaylistInfo>("/api/v1/playlists?scope=editable", "playlists", ct);
+
     public Task<PlaylistInfo> GetPlaylistAsync(Guid playlistId, CancellationToken ct = default) =>
         SendAsync<PlaylistInfo>(new(Get, $"/api/v1/playlists/{playlistId}"), ct);
 

@@ -24,6 +24,7 @@ internal static class AnalyticsRoutes
             .Tagged("Viewing figures", "Sums of what players report. docs/using/analytics.md describes them.")
             .MapGet("/api/v1/videos/{videoId}/analytics", GetAsync)
             .RequireAuthorization()
+            .AllowEditors()
             .Describe("getAnalytics", "Views, watch time, retention, start time and rebuffering")
             .Query("from", "The first day in UTC, such as 2025-01-17. Default: a period of 30 days.")
             .Query("to", "The last day. Default: today.")

@@ -8,7 +8,7 @@ using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Captions;
 
-/// <summary><c>/api/v1/videos/{videoId}/captions</c>: a video's tracks, for its owner. Viewers get them under <c>/stream</c>.</summary>
+/// <summary><c>/api/v1/videos/{videoId}/captions</c>: a video's tracks, for its editors. Viewers get them at <c>/stream</c>.</summary>
 internal static class CaptionRoutes
 {
     public static IServiceCollection AddCaptions(this IServiceCollection services)
@@ -27,7 +27,8 @@ internal static class CaptionRoutes
         var captions = routes
             .Tagged("Captions", "A video's caption tracks.")
             .MapGroup("/api/v1/videos/{videoId}/captions")
-            .RequireAuthorization();
+            .RequireAuthorization()
+            .AllowEditors();
         captions
             .MapGet("/", ListAsync)
             .Describe("listCaptions", "List a video's caption tracks")
@@ -126,8 +127,7 @@ internal static class CaptionRoutes
             async (video, language) =>
                 await captions.FindAsync(video.Id, language, ct) is { } stored
                     ? new WebVttResult(untrimmed == true ? stored.Cues : stored.Cues.ShownIn(video.Range))
-                    : Problems.UnknownCaptions.ToResult(),
-            ct
+                    : Problems.UnknownCaptions.ToResult()
         );
 
     private static Task<IResult> PutAsync(
@@ -175,8 +175,7 @@ internal static class CaptionRoutes
                     new(IsCorrection: request.Headers.IfMatch.Any(tag => tag != "*"), automatic == true, screen == true)
                 );
                 return RefusalOf(outcome) ?? new WebVttResult(shown, outcome == CaptionOutcome.Created ? Status201Created : Status200OK);
-            },
-            ct
+            }
         );
 
     private static async Task<IResult> ClearAsync(ManagedVideo managed, CaptionStore captions, CancellationToken ct) =>
@@ -184,14 +183,12 @@ internal static class CaptionRoutes
 
     private static Task<IResult> DeleteAsync([AsParameters] TrackRequest track, CaptionStore captions, CancellationToken ct) =>
         track.HandleAsync(
-            async (video, language) => RefusalOf(await captions.DeleteAsync(video.Id, language, ct)) ?? TypedResults.NoContent(),
-            ct
+            async (video, language) => RefusalOf(await captions.DeleteAsync(video.Id, language, ct)) ?? TypedResults.NoContent()
         );
 
     private static Task<IResult> ApproveAsync([AsParameters] TrackRequest track, CaptionStore captions, CancellationToken ct) =>
         track.HandleAsync(
-            async (video, language) => RefusalOf(await captions.ApproveAsync(video.Id, language, ct)) ?? TypedResults.NoContent(),
-            ct
+            async (video, language) => RefusalOf(await captions.ApproveAsync(video.Id, language, ct)) ?? TypedResults.NoContent()
         );
 
     private static Task<IResult> TranscribeAsync(
@@ -216,8 +213,7 @@ internal static class CaptionRoutes
                             ? (IResult)PlainJson.Answer(JobBody.Of(job), JobBodyJson.Default.JobBody, statusCode: Status202Accepted)
                             : Problems.UnknownVideo.ToResult()
                     );
-            },
-            ct
+            }
         );
 
     private static bool Matches(HttpRequest request, IEnumerable<Cue>? current) =>
@@ -247,12 +243,12 @@ internal static class CaptionRoutes
             _ => null,
         };
 
-    internal sealed record TrackRequest(string VideoId, string Language, Caller Caller, VideoStore Videos)
+    internal sealed record TrackRequest(ManagedVideo Managed, string Language, Caller Caller)
     {
-        public async Task<IResult> HandleAsync(Func<VideoDetails, string, Task<IResult>> handle, CancellationToken ct) =>
-            await VideoRoutes.FindAsync(VideoId, Caller, Videos, ct) is not { } video ? Problems.UnknownVideo.ToResult()
-            : LanguageTags.Normalize(Language) is { } tag ? await handle(video, StoredAs(video, tag))
-            : Problems.InvalidField.ToResult("language must be a BCP 47 tag, such as en or pt-BR.");
+        public async Task<IResult> HandleAsync(Func<VideoDetails, string, Task<IResult>> handle) =>
+            LanguageTags.Normalize(Language) is { } tag
+                ? await handle(Managed.Video, StoredAs(Managed.Video, tag))
+                : Problems.InvalidField.ToResult("language must be a BCP 47 tag, such as en or pt-BR.");
 
         /// <summary>Earlier releases knew fewer languages, so a track can have the tag bul instead of bg.</summary>
         private string StoredAs(VideoDetails video, string tag) =>

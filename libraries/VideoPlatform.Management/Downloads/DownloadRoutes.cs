@@ -64,6 +64,7 @@ internal static class DownloadRoutes
         Caller? caller,
         VideoStore videos,
         PlaybackAccess access,
+        GrantedRoles roles,
         RemuxCache files,
         ObjectStore objects,
         CancellationToken ct
@@ -79,7 +80,7 @@ internal static class DownloadRoutes
             return Problems.UnknownVideo.ToResult();
         }
 
-        var viewer = Caller.PrincipalOf(caller);
+        var viewer = await roles.ForVideoAsync(Caller.PrincipalOf(caller), video.Resource, ct);
         viewer = viewer.May(AccessAction.Manage, video.Resource)
             ? viewer
             : await access.WithTokenAsync(viewer, video.Resource, context.Request, ct);

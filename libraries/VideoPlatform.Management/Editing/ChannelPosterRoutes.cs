@@ -1,7 +1,7 @@
-using Lifecycle.Contracts.Live;
 using Lifecycle.Store.Live;
 using Lifecycle.Store.Playback;
 using VideoPlatform.Management.Limiting;
+using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Editing;
 
@@ -38,9 +38,8 @@ internal static class ChannelPosterRoutes
     )
     {
         if (
-            !ChannelIds.IsValid(channelId)
-            || await channels.FindAsync(channelId, ct) is not { } channel
-            || await access.WatchAsync(channel.Resource, http.Request, ct, Caller.PrincipalOf(caller)) is null
+            await channels.FindForAsync(channelId, Caller.PrincipalOf(caller), ct) is not var (channel, viewer)
+            || await access.WatchAsync(channel.Resource, http.Request, ct, viewer) is null
             || await channels.PosterAsync(channelId, ct) is not { } jpeg
         )
         {
@@ -61,10 +60,10 @@ internal static class ChannelPosterRoutes
     )
     {
         using var place = maker.Requests.TryEnter(ClientKey.Of(caller));
-        var refusal =
-            place is null ? Problems.TooManyRequests.ToResult()
-            : await channels.FindManagedAsync(channelId, Caller.PrincipalOf(caller), ct) is null ? Problems.UnknownChannel.ToResult()
-            : await maker.FromImageAsync(request, StoreAsync, ct);
+        var refusal = place is null
+            ? Problems.TooManyRequests.ToResult()
+            : (await channels.RequireAsync(channelId, caller, AccessAction.Edit, ct)).Refusal
+                ?? await maker.FromImageAsync(request, StoreAsync, ct);
         return refusal ?? Results.NoContent();
 
         async Task<ProblemResult?> StoreAsync(byte[] jpeg) =>
@@ -72,8 +71,6 @@ internal static class ChannelPosterRoutes
     }
 
     private static async Task<IResult> DeleteAsync(string channelId, Caller caller, ChannelStore channels, CancellationToken ct) =>
-        await channels.FindManagedAsync(channelId, Caller.PrincipalOf(caller), ct) is null
-        || await channels.SetPosterAsync(channelId, null, ct) is null
-            ? Problems.UnknownChannel.ToResult()
-            : Results.NoContent();
+        (await channels.RequireAsync(channelId, caller, AccessAction.Edit, ct)).Refusal
+        ?? (await channels.SetPosterAsync(channelId, null, ct) is null ? Problems.UnknownChannel.ToResult() : Results.NoContent());
 }

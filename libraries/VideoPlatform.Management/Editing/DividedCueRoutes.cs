@@ -11,6 +11,7 @@ internal static class DividedCueRoutes
     public static void Map(RouteGroupBuilder video) =>
         video
             .MapGet("/trim/cues", ListAsync)
+            .AllowEditors()
             .Describe("listDividedCues", "List the caption cues that a trim divides")
             .Query<double>("start", "Of a trim to try, in seconds of the untrimmed video. Without start and end, the served trim counts.")
             .Query<double>("end", "The same for its end.")

@@ -11,6 +11,7 @@ internal static class PosterRoutes
 
     public static void Map(RouteGroupBuilder video)
     {
+        video = video.MapGroup("").AllowEditors();
         video
             .MapGet("/poster", GetAsync)
             .Describe("getOwnPoster", "Get the poster, without the delay of caches")
@@ -42,23 +43,23 @@ internal static class PosterRoutes
             : Problems.UnknownRoute.ToResult("The video has no poster.");
 
     private static Task<IResult> PutImageAsync(
-        string videoId,
+        ManagedVideo managed,
         HttpRequest request,
         Caller caller,
         VideoStore videos,
         PosterMaker maker,
         CancellationToken ct
-    ) => ChangeAsync(videoId, request, caller, videos, maker.Requests, id => maker.FromImageAsync(id, request, ct), ct);
+    ) => ChangeAsync(managed, request, caller, videos, maker.Requests, id => maker.FromImageAsync(id, request, ct), ct);
 
     private static Task<IResult> ChooseFrameAsync(
-        string videoId,
+        ManagedVideo managed,
         PosterRequest body,
         HttpRequest request,
         Caller caller,
         VideoStore videos,
         PosterMaker maker,
         CancellationToken ct
-    ) => ChangeAsync(videoId, request, caller, videos, maker.Requests, id => maker.FromFrameAsync(id, body.Time, ct), ct);
+    ) => ChangeAsync(managed, request, caller, videos, maker.Requests, id => maker.FromFrameAsync(id, body.Time, ct), ct);
 
     private static async Task<IResult> ResetAsync(ManagedVideo managed, PosterStore posters, CancellationToken ct) =>
         await posters.ResetAsync(managed.Video.Id, ct) != TransitionOutcome.Missing
@@ -66,7 +67,7 @@ internal static class PosterRoutes
             : Problems.UnknownVideo.ToResult();
 
     private static async Task<IResult> ChangeAsync(
-        string videoId,
+        ManagedVideo managed,
         HttpRequest request,
         Caller caller,
         VideoStore videos,
@@ -81,11 +82,7 @@ internal static class PosterRoutes
             return Problems.TooManyRequests.ToResult();
         }
 
-        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
-        return await make(video.Id) ?? (IResult)TaggedVideo.Of(await videos.FindAsync(video.Id, ct) ?? video, request);
+        var video = managed.Video;
+        return await make(video.Id) ?? (IResult)TaggedVideo.Of(await videos.FindAsync(video.Id, ct) ?? video, request, managed.Role);
     }
 }

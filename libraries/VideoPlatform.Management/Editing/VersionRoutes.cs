@@ -10,7 +10,7 @@ using VideoPlatform.Management.Videos;
 namespace VideoPlatform.Management.Editing;
 
 /// <summary>A video's <c>/trim</c> and <c>/versions</c>. Every route responds with the list of versions.</summary>
-internal sealed class VersionRoutes(VideoStore videos, VersionStore versions, JobStore jobs, IOptions<VideoOptions> options)
+internal sealed class VersionRoutes(VersionStore versions, JobStore jobs, IOptions<VideoOptions> options)
 {
     private const string Started = "The versions. The first is being made, unless the video is already as requested.";
     private const string ListExample = """
@@ -23,10 +23,12 @@ internal sealed class VersionRoutes(VideoStore videos, VersionStore versions, Jo
         Problem[] refusals = [Problems.NotReady, Problems.EditConflict, Problems.StorageQuotaExceeded];
         video
             .MapGet("/versions", ListAsync)
+            .AllowEditors()
             .Describe("listVersions", "List the served version, one that is being made, and replaced ones")
             .Returns<VersionsBody>(200, "The versions.", ListExample);
         video
             .MapPut("/trim", TrimAsync)
+            .AllowEditors()
             .Describe("trimVideo", "Show only a part of the video's file")
             .Note("The video stays ready and plays meanwhile. The file is kept whole, so a later trim can show more again.")
             .Takes<TrimRequest>("""{"start":12.5,"end":600}""")
@@ -34,6 +36,7 @@ internal sealed class VersionRoutes(VideoStore videos, VersionStore versions, Jo
             .Fails(refusals);
         video
             .MapDelete("/trim", UntrimAsync)
+            .AllowEditors()
             .Describe("untrimVideo", "Show the whole file again")
             .Returns<VersionsBody>(202, Started, ListExample)
             .Fails([Problems.Forbidden, .. refusals]);
@@ -49,57 +52,42 @@ internal sealed class VersionRoutes(VideoStore videos, VersionStore versions, Jo
             .Fails(Problems.NotReady, Problems.EditConflict);
     }
 
-    private static Task<IResult> ListAsync(string videoId, Caller caller, VersionRoutes routes, CancellationToken ct) =>
-        routes.RunAsync(videoId, caller, Status200OK, (_, _) => Task.FromResult<ProblemResult?>(null), ct);
+    private static Task<IResult> ListAsync(ManagedVideo managed, VersionRoutes routes, CancellationToken ct) =>
+        routes.RunAsync(managed, Status200OK, (_, _) => Task.FromResult<ProblemResult?>(null), ct);
 
-    private static Task<IResult> TrimAsync(
-        string videoId,
-        TrimRequest request,
-        Caller caller,
-        VersionRoutes routes,
-        CancellationToken ct
-    ) =>
+    private static Task<IResult> TrimAsync(ManagedVideo managed, TrimRequest request, VersionRoutes routes, CancellationToken ct) =>
         routes.RunAsync(
-            videoId,
-            caller,
+            managed,
             Status202Accepted,
             async (store, video) =>
                 request is (null, null, _) or not (null or >= 0, null or >= 0, _)
                     ? Problems.InvalidField.ToResult("Send start, end or both, in seconds from 0.")
-                    : (await store.TrimAsync(video.Id, new(request.Start ?? 0, request.End), request.RemoveOlder == true, ct)).Refusal(),
+                : request.RemoveOlder == true && managed.Refuse(AccessAction.Manage) is { } refusal ? refusal
+                : (await store.TrimAsync(video.Id, new(request.Start ?? 0, request.End), request.RemoveOlder == true, ct)).Refusal(),
             ct
         );
 
-    private static async Task<IResult> UntrimAsync(
-        string videoId,
-        HttpContext context,
-        Caller caller,
-        VersionRoutes routes,
-        CancellationToken ct
-    ) =>
+    private static async Task<IResult> UntrimAsync(ManagedVideo managed, HttpContext context, VersionRoutes routes, CancellationToken ct) =>
         context.User.IsInRole(nameof(Role.Viewer)) // unlike other deletions, this one publishes something
             ? Problems.Forbidden.ToResult("A viewer can only watch. Ask an admin for the user role.")
             : await routes.RunAsync(
-                videoId,
-                caller,
+                managed,
                 Status202Accepted,
                 async (store, video) => (await store.TrimAsync(video.Id, SourceRange.Whole, removesOlder: false, ct)).Refusal(),
                 ct
             );
 
-    private static Task<IResult> RestoreAsync(string videoId, string version, Caller caller, VersionRoutes routes, CancellationToken ct) =>
+    private static Task<IResult> RestoreAsync(ManagedVideo managed, string version, VersionRoutes routes, CancellationToken ct) =>
         routes.RunAsync(
-            videoId,
-            caller,
+            managed,
             Status202Accepted,
             async (store, video) => (await store.RestoreAsync(video.Id, NumberOf(version), ct)).Refusal(),
             ct
         );
 
-    private static Task<IResult> RemoveAsync(string videoId, string version, Caller caller, VersionRoutes routes, CancellationToken ct) =>
+    private static Task<IResult> RemoveAsync(ManagedVideo managed, string version, VersionRoutes routes, CancellationToken ct) =>
         routes.RunAsync(
-            videoId,
-            caller,
+            managed,
             Status200OK,
             async (store, video) =>
                 NumberOf(version) == video.Version
@@ -112,18 +100,13 @@ internal sealed class VersionRoutes(VideoStore videos, VersionStore versions, Jo
         int.TryParse(version, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
 
     private async Task<IResult> RunAsync(
-        string videoId,
-        Caller caller,
+        ManagedVideo managed,
         int status,
         Func<VersionStore, VideoDetails, Task<ProblemResult?>> change,
         CancellationToken ct
     )
     {
-        if (await VideoRoutes.FindAsync(videoId, caller, videos, ct) is not { } video)
-        {
-            return Problems.UnknownVideo.ToResult();
-        }
-
+        var video = managed.Video;
         if (await change(versions, video) is { } refusal)
         {
             return refusal;

@@ -54,7 +54,7 @@ internal static class ReportRoutes
             return Problems.Unauthorized.ToResult();
         }
 
-        if (await videos.FindAsync(videoId, caller, http, ct) is not var (video, _))
+        if (await videos.FindAsync(videoId, caller, http, ct) is not var (video, _, _))
         {
             return Problems.UnknownVideo.ToResult();
         }

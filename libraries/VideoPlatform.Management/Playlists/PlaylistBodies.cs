@@ -9,7 +9,7 @@ namespace VideoPlatform.Management.Playlists;
 /// <param name="Title">1 to 255 characters.</param>
 /// <param name="Description">Up to 10,000 characters.</param>
 /// <param name="Visibility">public, unlisted, internal or private (the default). Each video keeps its own.</param>
-/// <param name="VideoIds">Up to 200 videos of the playlist's owner, in order. Replaces the whole list.</param>
+/// <param name="VideoIds">Up to 200 videos, in order. Replaces the whole list.</param>
 [StrictBody]
 public sealed record PlaylistRequest(
     [property: Field(FieldSyntax.Trimmed, "name")] string? Title,
@@ -18,7 +18,7 @@ public sealed record PlaylistRequest(
     [property: Field(FieldSyntax.CommaList, "videos")] IReadOnlyList<string?>? VideoIds
 );
 
-/// <param name="VideoIds">Videos of the playlist's owner.</param>
+/// <param name="VideoIds">Those that are new to the playlist must be the caller's.</param>
 /// <param name="Position">Where the first of them goes, from 0. Default: new videos are appended, and the others stay.</param>
 [StrictBody]
 public sealed record PlaylistVideosRequest(
@@ -26,10 +26,11 @@ public sealed record PlaylistVideosRequest(
     int? Position
 );
 
-/// <summary>A playlist, as shown to its owner.</summary>
+/// <summary>A playlist, as shown to its owner and its editors.</summary>
 /// <param name="Url">Its page.</param>
 /// <param name="Embed">Its player, for an iframe.</param>
 /// <param name="Videos">Absent in lists.</param>
+/// <param name="Role">editor for an editor. Otherwise absent.</param>
 public sealed record PlaylistBody(
     Guid Id,
     string Title,
@@ -40,10 +41,16 @@ public sealed record PlaylistBody(
     string Embed,
     DateTimeOffset CreatedAt,
     DateTimeOffset UpdatedAt,
-    IReadOnlyList<VideoBody>? Videos
+    IReadOnlyList<VideoBody>? Videos,
+    string? Role
 )
 {
-    internal static PlaylistBody Of(VideoPlaylist playlist, HttpRequest request, IReadOnlyList<VideoBody>? videos = null) =>
+    internal static PlaylistBody Of(
+        VideoPlaylist playlist,
+        Principal caller,
+        HttpRequest request,
+        IReadOnlyList<VideoBody>? videos = null
+    ) =>
         new(
             playlist.Id,
             playlist.Title,
@@ -54,7 +61,8 @@ public sealed record PlaylistBody(
             $"{VideoAddresses.OriginOf(request)}/embed/playlists/{playlist.Id}",
             playlist.CreatedAt,
             playlist.UpdatedAt,
-            videos
+            videos,
+            caller.RoleFor(playlist.Resource)
         );
 }
 

@@ -28,6 +28,7 @@ internal static class PlaylistRoutes
             .Fails(Problems.TooManyPlaylists);
         own.MapGet("/", ListAsync)
             .Describe("listPlaylists", "List the account's playlists")
+            .Query("scope", "Default: `own`. `editable` adds those of which the account is an editor.", ["own", "editable"])
             .Reads(Parameters.Paging)
             .Returns<PlaylistsBody>(200, "A page of playlists.", $$"""{"playlists":[{{BodyExample}}]}""");
         own.MapGet("/{playlistId}", GetAsync)
@@ -58,15 +59,31 @@ internal static class PlaylistRoutes
         return refusal ?? await own.ShowAsync($"{id}", Status201Created, ct);
     }
 
-    private static async Task<IResult> ListAsync([AsParameters] OwnPlaylists own, string? after, int? limit, CancellationToken ct)
+    private static async Task<IResult> ListAsync(
+        [AsParameters] OwnPlaylists own,
+        string? scope,
+        string? after,
+        int? limit,
+        CancellationToken ct
+    )
     {
         if (Page.Read(after, limit, out var page) is { } refusal)
         {
             return refusal;
         }
 
-        var (shown, next) = page.Cut(await own.Store.ListAsync(own.Caller.UserId, null, page.Below, page.Asked, ct), each => each.Id);
-        PlaylistsBody body = new([.. shown.Select(playlist => PlaylistBody.Of(playlist, own.Request))], next);
+        if (scope is not (null or "" or "own" or "editable"))
+        {
+            return Problems.InvalidField.ToResult("scope must be own or editable.");
+        }
+
+        var found =
+            scope == "editable"
+                ? await own.Store.ListEditableAsync(own.Caller.UserId, page.Below, page.Asked, ct)
+                : await own.Store.ListAsync(own.Caller.UserId, null, page.Below, page.Asked, ct);
+        var (shown, next) = page.Cut(found, each => each.Id);
+        var editor = Caller.PrincipalOf(own.Caller) with { Role = GrantRole.Editor };
+        PlaylistsBody body = new([.. shown.Select(playlist => PlaylistBody.Of(playlist, editor, own.Request))], next);
         return PlainJson.Answer(body, PlaylistJson.Default.PlaylistsBody);
     }
 
@@ -82,9 +99,10 @@ internal static class PlaylistRoutes
 
     private static async Task<IResult> DeleteAsync(string playlistId, [AsParameters] OwnPlaylists own, CancellationToken ct)
     {
-        if (await own.FindAsync(playlistId, ct) is not { } playlist)
+        var (playlist, _, refusal) = await own.RequireAsync(playlistId, AccessAction.Manage, ct);
+        if (playlist is null)
         {
-            return Problems.UnknownPlaylist.ToResult();
+            return refusal!;
         }
 
         await own.Store.DeleteAsync(playlist, ct);
@@ -107,9 +125,8 @@ internal static class PlaylistRoutes
         [AsParameters] OwnPlaylists own,
         CancellationToken ct
     ) =>
-        IdsOf([videoId]) is { } ids
-            ? await own.ChangeAsync(playlistId, old => old with { VideoIds = [.. old.VideoIds.Except(ids)] }, ct)
-                ?? TypedResults.NoContent()
+        Guid.TryParse(videoId, out var id)
+            ? await own.RemoveAsync(playlistId, id, ct) ?? TypedResults.NoContent()
             : Problems.UnknownVideo.ToResult();
 
     private static IResult? Refuse(PlaylistRequest body)

@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Playback;
 using Lifecycle.Store.Playlists;
 using VideoPlatform.Management.Videos;
 
@@ -15,7 +16,7 @@ internal static class PublicPlaylistRoutes
             .MapGet("/api/v1/public/playlists/{playlistId}", GetAsync)
             .AllowAnonymous()
             .Describe("getPublicPlaylist", "A public or unlisted playlist, with the videos that the viewer can watch")
-            .Note("With a login's token, also what is internal or the account's own, with playback tokens in its addresses.")
+            .Note("With a login's token, also what is internal, the account's own or shared with it, with playback tokens.")
             .Returns<PublicPlaylistBody>(200, "The playlist.", BodyExample);
 
     /// <summary>Leaves out failed videos, and those that need a token which the viewer did not get.</summary>
@@ -38,14 +39,15 @@ internal static class PublicPlaylistRoutes
         HttpRequest request,
         PlaylistStore playlists,
         AuthorStore authors,
+        GrantedRoles roles,
         ListTokens tokens,
         CancellationToken ct
     )
     {
-        var visitor = Caller.VisitorOf(caller);
         if (
             !Guid.TryParseExact(playlistId, "D", out var id)
             || await playlists.FindAsync(id, ct) is not { } playlist
+            || await roles.ForPlaylistAsync(Caller.VisitorOf(caller), playlist.Resource, ct) is not { } visitor
             || !visitor.May(AccessAction.Watch, playlist.Resource)
         )
         {
@@ -59,7 +61,7 @@ internal static class PublicPlaylistRoutes
             playlist.Description,
             await authors.FindAsync(playlist.OwnerId, ct),
             Watchable(videos, await tokens.SignAsync(visitor, videos, ct), request),
-            visitor.May(AccessAction.Manage, playlist.Resource) ? true : null
+            visitor.May(AccessAction.Edit, playlist.Resource) ? true : null
         );
         request.HttpContext.Response.Headers.CacheControl = "private, no-store";
         return PlainJson.Answer(body, PlaylistJson.Default.PublicPlaylistBody);

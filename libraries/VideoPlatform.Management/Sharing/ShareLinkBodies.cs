@@ -43,7 +43,14 @@ public sealed record UnlockedBody(string Credential);
 
 /// <param name="Token">A playback token for `/stream/{id}/status` and `/stream/{id}/manifest`.</param>
 /// <param name="Recordings">The newest 200, newest first.</param>
-public sealed record SharedChannelBody(string Id, string Title, string Token, IReadOnlyList<PublicVideoBody> Recordings);
+/// <param name="Role">viewer or editor. Absent for a share link.</param>
+public sealed record SharedChannelBody(
+    string Id,
+    string Title,
+    string Token,
+    IReadOnlyList<PublicVideoBody> Recordings,
+    string? Role = null
+);
 
 /// <summary>What a share link opens: a playlist, a video or a channel.</summary>
 /// <param name="TokensExpireAt">When the playback tokens in the addresses expire. Repeat the request for new ones.</param>

@@ -51,14 +51,14 @@ internal static class ShareLinkRoutes
             .Fails(Problems.InvalidField, Problems.UnknownPlaylist, Problems.UnknownVideo, Problems.UnknownChannel);
         own.MapDelete("/{shareLinkId}", RevokeAsync)
             .Describe("revokeShareLink", "Revoke a share link")
-            .Returns(204, "The link no longer opens. Its playback tokens end within 10 s.");
+            .Returns(204, "The link no longer opens. Its playback tokens end within 10 s, or 30 s for videos of editors.");
         routes.MapSharedContent();
+        routes.MapSharedChannel();
     }
 
     private static async Task<IResult> CreateAsync(
         ShareLinkRequest body,
         [AsParameters] OwnPlaylists own,
-        VideoStore videos,
         ChannelStore channels,
         ShareLinkStore links,
         ShareLinkKeys keys,
@@ -73,9 +73,10 @@ internal static class ShareLinkRoutes
             return Problems.InvalidField.ToResult(detail);
         }
 
-        if (await named.FindAsync(own, videos, channels, ct) is not var (target, ownerId))
+        var (found, refusal) = await named.FindAsync(own, channels, ct);
+        if (found is not { Id: { } target, OwnerId: { } ownerId })
         {
-            return named.Unknown.ToResult();
+            return refusal!;
         }
 
         var (id, now) = (Guid.CreateVersion7(), DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds()));
@@ -110,7 +111,6 @@ internal static class ShareLinkRoutes
         [FromQuery(Name = "video_id")] string? videoId,
         [FromQuery(Name = "channel_id")] string? channelId,
         [AsParameters] OwnPlaylists own,
-        VideoStore videos,
         ChannelStore channels,
         ShareLinkStore links,
         ShareLinkKeys keys,
@@ -123,10 +123,10 @@ internal static class ShareLinkRoutes
             return Problems.InvalidField.ToResult(OneTarget);
         }
 
-        var target = await named.FindAsync(own, videos, channels, ct);
-        if (target is null && named.Count > 0)
+        var (target, refusal) = named.Count == 0 ? default : await named.FindAsync(own, channels, ct);
+        if (refusal is not null)
         {
-            return named.Unknown.ToResult();
+            return refusal;
         }
 
         var found = await links.ListAsync(target?.OwnerId ?? own.Caller.UserId, target?.Id, ct);

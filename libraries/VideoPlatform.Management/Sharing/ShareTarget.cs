@@ -9,20 +9,28 @@ internal sealed record ShareTarget(string? PlaylistId, string? VideoId, string? 
 {
     public int Count => ((string?[])[PlaylistId, VideoId, ChannelId]).Count(id => id is not null);
 
-    public Problem Unknown =>
-        PlaylistId is not null ? Problems.UnknownPlaylist
-        : VideoId is not null ? Problems.UnknownVideo
-        : Problems.UnknownChannel;
-
-    /// <returns><see langword="null"/> if it does not exist, or the caller may not share it.</returns>
-    public async Task<(string Id, Guid OwnerId)?> FindAsync(
+    /// <returns>It, or why the caller may not share it.</returns>
+    public async Task<(AccessResource? Target, ProblemResult? Refusal)> FindAsync(
         OwnPlaylists own,
-        VideoStore videos,
         ChannelStore channels,
         CancellationToken ct
-    ) =>
-        await own.FindAsync(PlaylistId ?? "", ct) is { } playlist ? ($"{playlist.Id}", playlist.OwnerId)
-        : await VideoRoutes.FindAsync(VideoId ?? "", own.Caller, videos, ct) is { OwnerId: { } ownerId } video ? ($"{video.Id}", ownerId)
-        : await channels.FindManagedAsync(ChannelId, Caller.PrincipalOf(own.Caller), ct) is { } channel ? (channel.Id, channel.OwnerId)
-        : null;
+    )
+    {
+        if (PlaylistId is not null)
+        {
+            var found = await own.RequireAsync(PlaylistId, AccessAction.Manage, ct);
+            return (found.Playlist?.Resource, found.Refusal);
+        }
+
+        if (ChannelId is not null)
+        {
+            var found = await channels.RequireAsync(ChannelId, own.Caller, AccessAction.Manage, ct);
+            return (found.Channel?.Resource, found.Refusal);
+        }
+
+        var managed = await ManagedVideo.FindAsync(VideoId, own.Request.HttpContext);
+        return managed.Refuse(AccessAction.Manage) is { } refusal ? (null, refusal)
+            : managed.Video.OwnerId is null ? (null, Problems.UnknownVideo.ToResult())
+            : (managed.Video.Resource, null);
+    }
 }

@@ -15,9 +15,6 @@ internal static class SharedContentRoutes
 {
     private const string Header = "X-Share-Link";
 
-    /// <summary>Outlasts a lecture in players that cannot renew a token. A revocation does not wait for it.</summary>
-    private static readonly TimeSpan _tokenLife = TimeSpan.FromHours(4);
-
     public static void MapSharedContent(this IEndpointRouteBuilder routes)
     {
         routes
@@ -49,6 +46,7 @@ internal static class SharedContentRoutes
         VideoStore store,
         ChannelStore channels,
         AuthorStore authors,
+        ListTokens tokens,
         TimeProvider time,
         CancellationToken ct
     )
@@ -76,14 +74,18 @@ internal static class SharedContentRoutes
             channel is not null ? await channels.RecordingsAsync(channel, ct)
             : playlist is null ? [video!]
             : await channels.PublishedAsync(await playlists.VideosAsync(playlist, ct), ct);
-        var expires = Math.Min((time.GetUtcNow() + _tokenLife).ToUnixTimeSeconds(), link.ExpiresAt.ToUnixTimeSeconds());
+        var expires = Math.Min((time.GetUtcNow() + ListTokens.Life).ToUnixTimeSeconds(), link.ExpiresAt.ToUnixTimeSeconds());
         using var key = await keys.SigningKeyOfAsync(link, ct);
-        var queries = videos
-            .Where(each => each.Fields.Visibility.NeedsToken())
-            .ToDictionary(
-                each => each.Id,
-                each => $"?token={PlaybackToken.Sign(new($"{each.Id}", expires), link.Id, key, time.GetUtcNow())}"
-            );
+
+        // The link's key opens only its owner's videos, and a playlist can also have those of its editors.
+        var restricted = videos.Where(each => each.Fields.Visibility.NeedsToken()).ToLookup(each => each.OwnerId == link.OwnerId);
+        PlaybackClaims claims = new(null, expires) { LinkId = video is null ? link.Id : null };
+        var queries = await tokens.SignAsync(restricted[false], each => claims with { Sub = each.Id }, ct);
+        foreach (var own in restricted[true])
+        {
+            queries[own.Id] = $"?token={PlaybackToken.Sign(claims with { Sub = $"{own.Id}" }, link.Id, key, time.GetUtcNow())}";
+        }
+
         SharedBody body = new(
             playlist is null
                 ? null

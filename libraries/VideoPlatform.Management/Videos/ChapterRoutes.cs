@@ -41,7 +41,8 @@ internal static class ChapterRoutes
         var chapters = routes
             .Tagged("Chapters", "Named parts of a video. Viewers get them with the public video.")
             .MapGroup("/api/v1/videos/{videoId}/chapters")
-            .RequireAuthorization();
+            .RequireAuthorization()
+            .AllowEditors();
         chapters
             .MapGet("/", GetAsync)
             .Describe("getChapters", "A video's chapters, and where they come from")

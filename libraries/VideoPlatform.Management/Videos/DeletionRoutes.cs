@@ -109,8 +109,7 @@ internal static class DeletionRoutes
             return Problems.TakenDown.ToResult($"Only an admin can restore this video. It was taken down: {takedown.Reason}");
         }
 
-        return await VideoRoutes.FindAsync(videoId, caller, videos, ct) is { } video
-            ? TaggedVideo.Of(video, request)
-            : Problems.UnknownVideo.ToResult();
+        var restored = await ManagedVideo.FindAsync(videoId, request.HttpContext);
+        return (IResult?)restored.Refuse(AccessAction.Manage) ?? TaggedVideo.Of(restored.Video, request);
     }
 }

@@ -3,38 +3,53 @@ using Lifecycle.Store.Playback;
 namespace VideoPlatform.Management.Videos;
 
 /// <summary>
-/// Makes the addresses in an account's list of videos usable: those of its private videos and of internal videos get a playback token. The
-/// owner's response about a single video has none, because each new token would change its ETag.
+/// Makes the addresses in an account's list of videos usable: those of private and internal videos get a playback token. The owner's
+/// response about a single video has none, because each new token would change its ETag.
 /// </summary>
-internal sealed class ListTokens(PlaybackSigner signer, TimeProvider time)
+internal sealed class ListTokens(PlaybackSigner signer, GrantedRoles roles, TimeProvider time)
 {
-    private static readonly TimeSpan _life = TimeSpan.FromHours(4);
+    /// <summary>Outlasts a lecture in players that cannot renew a token. A revocation does not wait for it.</summary>
+    public static readonly TimeSpan Life = TimeSpan.FromHours(4);
 
     /// <returns>The ends of the addresses, <c>?token=...</c>, of the videos that need one.</returns>
     public async Task<IReadOnlyDictionary<Guid, string>> SignAsync(Principal caller, IEnumerable<VideoDetails> videos, CancellationToken ct)
     {
-        var expires = (time.GetUtcNow() + _life).ToUnixTimeSeconds();
+        var restricted = videos.Where(video => video.Fields.Visibility.NeedsToken()).ToList();
+        var callerOf = await roles.ForVideosAsync(caller, restricted.Select(video => video.Resource), ct);
+        return await SignAsync(restricted, video => ClaimsOf(callerOf(video), video), ct);
+    }
+
+    /// <summary>Signs with the key of each video's owner.</summary>
+    /// <param name="claimsOf">Returns null for a video that gets no token.</param>
+    public async Task<Dictionary<Guid, string>> SignAsync(
+        IEnumerable<VideoDetails> videos,
+        Func<AccessResource, PlaybackClaims?> claimsOf,
+        CancellationToken ct
+    )
+    {
         Dictionary<Guid, string> queries = [];
-        foreach (var owned in videos.Where(GetsToken).GroupBy(video => video.OwnerId!.Value))
+        var owners =
+            from video in videos
+            let claims = claimsOf(video.Resource)
+            where video.OwnerId is not null && claims is not null
+            group (video.Id, Claims: claims) by video.OwnerId!.Value;
+        foreach (var owned in owners)
         {
-            bool? whileInternal = owned.Key == caller.UserId ? null : true;
-            var tokens = await signer.SignAllAsync(
-                owned.Key,
-                [.. owned.Select(video => new PlaybackClaims($"{video.Id}", expires, WhileInternal: whileInternal))],
-                ct
-            );
-            foreach (var (video, token) in owned.Zip(tokens))
+            foreach (var (video, token) in owned.Zip(await signer.SignAllAsync(owned.Key, [.. owned.Select(each => each.Claims)], ct)))
             {
                 queries[video.Id] = $"?token={token}";
             }
         }
 
         return queries;
+    }
 
-        // An admin asks for the token of another account's video explicitly.
-        bool GetsToken(VideoDetails video) =>
-            video.OwnerId is not null
-            && video.Fields.Visibility.NeedsToken()
-            && (caller with { IsAdmin = false }).May(AccessAction.Watch, video.Resource);
+    /// <returns>Null if the caller gets no token. An admin asks for the token of another account's video explicitly.</returns>
+    public PlaybackClaims? ClaimsOf(Principal caller, AccessResource media)
+    {
+        PlaybackClaims claims = new(media.Id, (time.GetUtcNow() + Life).ToUnixTimeSeconds());
+        return !(caller with { IsAdmin = false }).May(AccessAction.Watch, media) ? null
+            : caller.UserId == media.OwnerId ? claims
+            : claims with { UserId = caller.UserId, WhileInternal = caller.Role is null ? true : null };
     }
 }

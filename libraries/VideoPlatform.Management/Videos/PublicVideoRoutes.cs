@@ -50,6 +50,9 @@ public sealed record PublicVideoBody(
     /// <summary>Only in the results of a search, if its words are spoken in the video.</summary>
     public IReadOnlyList<MomentBody>? Moments { get; init; }
 
+    /// <summary>viewer or editor, if it is shared with the caller. Absent for the owner and for admins.</summary>
+    public string? Role { get; init; }
+
     internal static PublicVideoBody Of(VideoBody video) =>
         new(
             video.Id,
@@ -119,7 +122,7 @@ internal static class PublicVideoRoutes
             .MapGet("/api/v1/public/videos/{videoId}", GetAsync)
             .AllowAnonymous()
             .Describe("getPublicVideo", "A public or unlisted video, or a private one with a playback token")
-            .Note("With any account's credential, also an internal video. Its addresses then contain a token for four hours.")
+            .Note("With a credential, also a video that is internal or shared with the account. Its addresses then contain a token.")
             .Query("token", "A playback token, which the addresses in the answer then contain.")
             .Returns<PublicVideoBody>(200, "The video.", VideoExample);
     }
@@ -184,17 +187,17 @@ internal static class PublicVideoRoutes
         CancellationToken ct
     )
     {
-        if (await videos.FindAsync(videoId, caller, request, ct) is not var (video, query))
+        if (await videos.FindAsync(videoId, caller, request, ct) is not var (video, query, role))
         {
             return Problems.UnknownVideo.ToResult();
         }
 
-        if (query.Length > 0)
+        if (query.Length > 0 || role is not null)
         {
             request.HttpContext.Response.Headers.CacheControl = "private, no-store";
         }
 
-        var body = PublicVideoBody.Of(VideoBody.Of(video, request, query));
+        var body = PublicVideoBody.Of(VideoBody.Of(video, request, query)) with { Role = role };
         var (chapters, _, shift) = await reader.ReadAsync(video, body.Duration, ct);
         body = body with { Author = await authors.FindAsync(video.OwnerId, ct), Chapters = chapters, DescriptionShift = shift };
         return PlainJson.Answer(body, VideoJson.Default.PublicVideoBody);

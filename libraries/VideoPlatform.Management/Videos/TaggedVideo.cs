@@ -9,8 +9,8 @@ internal sealed class TaggedVideo(byte[] body) : IResult
 
     public string ETag { get; } = $"\"{Convert.ToHexStringLower(SHA256.HashData(body).AsSpan(0, TagBytes))}\"";
 
-    public static TaggedVideo Of(VideoDetails video, HttpRequest request) =>
-        new(JsonSerializer.SerializeToUtf8Bytes(VideoBody.Of(video, request), VideoJson.Default.VideoBody.Plain()));
+    public static TaggedVideo Of(VideoDetails video, HttpRequest request, string? role = null) =>
+        new(JsonSerializer.SerializeToUtf8Bytes(VideoBody.Of(video, request) with { Role = role }, VideoJson.Default.VideoBody.Plain()));
 
     public Task ExecuteAsync(HttpContext httpContext)
     {

@@ -105,6 +105,9 @@ public sealed record VideoBody(
     /// <summary>False in a list for the public video of another account, which has only public fields. Otherwise absent.</summary>
     public bool? Owned { get; init; }
 
+    /// <summary>viewer or editor, if it is shared with the caller. Absent for the owner and for admins.</summary>
+    public string? Role { get; init; }
+
     /// <summary>Only of a deleted video.</summary>
     public DateTimeOffset? DeletedAt { get; init; }
 

@@ -25,6 +25,7 @@ internal static class VideoRoutes
         videos.MapVideoList();
         videos
             .MapGet("/{videoId}", GetAsync)
+            .AllowEditors()
             .Describe("getVideo", "A video")
             .Reads(Parameters.IfNoneMatch)
             .Returns<VideoBody>(200, "The video. Duration, picture size, codec and bit rate are present once the file has been analyzed.")
@@ -34,6 +35,7 @@ internal static class VideoRoutes
             .WithHeaders(Headers.ETag);
         videos
             .MapPatch("/{videoId}", ChangeAsync)
+            .AllowEditors()
             .Describe("changeVideo", "Change what describes a video, and who can see it")
             .Note("A JSON Merge Patch (RFC 7396): absent fields stay unchanged, and null resets a field.")
             .Note("`application/merge-patch+json` is accepted too.")
@@ -73,7 +75,7 @@ internal static class VideoRoutes
         routes.MapVideoBatch();
     }
 
-    private static IResult GetAsync(ManagedVideo managed, HttpRequest request) => TaggedVideo.Of(managed.Video, request);
+    private static IResult GetAsync(ManagedVideo managed, HttpRequest request) => TaggedVideo.Of(managed.Video, request, managed.Role);
 
     /// <summary>Applies a merge patch. With If-Match, only to the version of the video that the client has seen.</summary>
     private static async Task<IResult> ChangeAsync(
@@ -89,18 +91,29 @@ internal static class VideoRoutes
             managed.Video.Id,
             current =>
             {
-                if (Preconditions.Evaluate(request.Headers, TaggedVideo.Of(current, request).ETag) == Status412PreconditionFailed)
+                if (
+                    Preconditions.Evaluate(request.Headers, TaggedVideo.Of(current, request, managed.Role).ETag)
+                    == Status412PreconditionFailed
+                )
                 {
                     refusal = Problems.PreconditionFailed.ToResult("The video has changed. Get it again, and repeat the change.");
                     return null;
                 }
 
                 refusal = VideoPatch.Apply(patch ?? default, current.Fields, out var fields);
+                if (
+                    refusal is null
+                    && (fields.Visibility, fields.AllowsDownload) != (current.Fields.Visibility, current.Fields.AllowsDownload)
+                )
+                {
+                    refusal = managed.Refuse(AccessAction.Manage);
+                }
+
                 return refusal is null ? fields : null;
             },
             ct
         );
-        return refusal ?? (changed is null ? Problems.UnknownVideo.ToResult() : (IResult)TaggedVideo.Of(changed, request));
+        return refusal ?? (changed is null ? Problems.UnknownVideo.ToResult() : (IResult)TaggedVideo.Of(changed, request, managed.Role));
     }
 
     /// <summary>Returns the checks that the served version passed.</summary>
@@ -144,10 +157,4 @@ internal static class VideoRoutes
         await copies.SetAsync(managed.Video.Id, isWanted: false, ct) == TransitionOutcome.Moved
             ? TypedResults.NoContent()
             : Problems.UnknownVideo.ToResult();
-
-    /// <returns>The video, or <see langword="null"/> if the caller has no access to it.</returns>
-    internal static async Task<VideoDetails?> FindAsync(string videoId, Caller caller, VideoStore videos, CancellationToken ct) =>
-        Guid.TryParseExact(videoId, "D", out var id) && await videos.FindAsync(id, ct) is { } video && caller.MayManage(video.Resource)
-            ? video
-            : null;
 }

@@ -74,11 +74,18 @@ join channels c on c.id = s.channel_id
 join videos v on v.id = s.video_id and v.owner_id = c.owner_id
 where not s.is_rehearsal and not (s.has_private_recording and v.privacy = 'private');
 
+-- The accounts whose grants count, and the highest role that each can have.
+create view grantees as
+select id, case role when 'viewer' then 'viewer' else 'editor' end as max_role from users where closed_at is null and disabled_at is null;
+
 -- Each account's grants, with those of its groups.
 create view user_grants as
-select g.user_id, g.video_id, g.playlist_id, g.channel_id, g.role from grants g where g.user_id is not null
-union all
-select m.user_id, g.video_id, g.playlist_id, g.channel_id, g.role from grants g join group_members m on m.group_id = g.group_id;
+select g.user_id, g.video_id, g.playlist_id, g.channel_id, case g.role when 'editor' then u.max_role else g.role end as role
+from (
+    select user_id, video_id, playlist_id, channel_id, role from grants
+    union all
+    select m.user_id, g.video_id, g.playlist_id, g.channel_id, g.role from grants g join group_members m on m.group_id = g.group_id
+) g join grantees u on u.id = g.user_id;
 
 -- One row for each way in which an account has a role for a video. A playlist's owner edits what its editors have added.
 create view granted_videos as
@@ -88,4 +95,10 @@ select g.user_id, p.video_id, g.role from user_grants g join playlist_videos p o
 union all
 select g.user_id, c.video_id, g.role from user_grants g join channel_videos c on c.channel_id = g.channel_id
 union all
-select p.playlist_owner_id, p.video_id, 'editor' from playlist_videos p where p.added_by is not null;
+select u.id, p.video_id, u.max_role from playlist_videos p join grantees u on u.id = p.playlist_owner_id where p.added_by is not null;
+
+-- The videos that the share links of playlists and channels open.
+create view linked_videos as
+select s.id as link_id, p.video_id from share_links s join playlist_videos p on p.playlist_id = s.playlist_id
+union all
+select s.id, c.video_id from share_links s join channel_videos c on c.channel_id = s.channel_id;
