@@ -23,6 +23,12 @@ internal static class ChannelActions
             return context.Done("Created.", $"/channels/{channel.Id}");
         });
         own.MapPost("/channels/{id}", SaveAsync);
+        own.MapPost("/channels/{id}/details", async (HttpContext context, PlatformApi api, string id, IFormCollection form) =>
+        {
+            var details = new { title = $"{form["title"]}", nextStartAt = NextStartOf(form) };
+            using var changed = await api.SendAsync(HttpMethod.Patch, PathOf(id), JsonContent.Create(details));
+            return context.Done("Saved.");
+        });
         own.MapGroup("/channels/{id}").MapPoster(PathOf, id => $"/api/v1/public/channels/{Uri.EscapeDataString(id)}");
         own.MapPost("/channels/{id}/rehearsal", async (HttpContext context, PlatformApi api, string id, [FromForm] bool rehearsal) =>
         {
@@ -49,6 +55,9 @@ internal static class ChannelActions
         );
     }
 
+    // The page's script sends UTC too.
+    private static string? NextStartOf(IFormCollection form) => form["next"] is [{ Length: > 0 } next] ? $"{next}Z" : null;
+
     private static async Task<IResult> SaveAsync(
         HttpContext context,
         PlatformApi api,
@@ -69,7 +78,7 @@ internal static class ChannelActions
             timeZone = $"{form["zone"]}".Trim() is { Length: > 0 } zone ? zone : null,
             privateRecordings = form.ContainsKey("private"),
             playlistId = form["playlist"] is [{ Length: > 0 } playlist] ? playlist : null,
-            nextStartAt = form["next"] is [{ Length: > 0 } next] ? $"{next}Z" : null, // the page's script sends UTC too
+            nextStartAt = NextStartOf(form),
         };
         using var changed = await api.SendAsync(HttpMethod.Patch, PathOf(id), JsonContent.Create(settings)); // with its nulls
         return context.Done("Saved.");

@@ -49,10 +49,11 @@ async function poll(): Promise<void> {
   if (next && wantsSound) Object.assign(next, { defaultMuted: false, muted: false });
 }
 
-/** A share link's token lasts four hours. Fetching the page again gives a new one, unless the link was revoked. */
+/** The token of a share link or a grant lasts four hours. Fetching the page again gives a new one, unless access has ended. */
 async function renewToken(): Promise<boolean> {
   const { liveStatus, state } = screen.dataset;
-  if (!screen.closest('[data-shared]') || state === 'unavailable') return false;
+  if (!screen.hasAttribute('data-renews') || state === 'unavailable') return false;
+  if (!screen.closest('[data-shared]') && (await fetch(location.href)).status === 404) return false;
   return !(await refresh()) || screen.dataset.liveStatus !== liveStatus;
 }
 

@@ -32,6 +32,23 @@ public sealed class LivePageTests(Site site) : IClassFixture<Site>
         Assert.Contains("class=\"now\" data-key=\"AwaitLifecycleConfirmation\" aria-current=\"step\"", html, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_editor_watches_a_channel_with_a_token_and_gets_only_its_details_to_change()
+    {
+        const string Id = "ch_0123456789abcdef";
+        const string Channel = $$"""{"id":"{{Id}}","title":"Sunday","token":"mine","recordings":[],"role":"editor"}""";
+        site.Answer($"/api/v1/public/channels/{Id}", 200, Channel);
+        site.Answer($"/api/v1/channels/{Id}", 200, Channel);
+        site.Answer($"/stream/{Id}/status", 200, """{"title":"Sunday","state":"offline"}""");
+
+        var page = (await site.OpenAsync($"/live/{Id}")).Html;
+        Assert.Contains("/status?token=mine", page, StringComparison.Ordinal);
+        Assert.Contains($"href=\"/channels/{Id}\"", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("name=\"visibility\"", (await site.OpenAsync($"/channels/{Id}")).Html, StringComparison.Ordinal);
+        using var saved = await site.PostAsync($"/web/channels/{Id}/details", $"/channels/{Id}", ("title", "Monday"));
+        Assert.Contains(site.Asked, asked => asked is { Method: "PATCH", Body: """{"title":"Monday","nextStartAt":null}""" });
+    }
+
     [Theory]
     [InlineData("live", "\"/stream/show/manifest\"", "autoplay muted")]
     [InlineData("interrupted", "\"/stream/show/manifest\"", "12 watching")]
