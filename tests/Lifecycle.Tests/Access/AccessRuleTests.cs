@@ -20,6 +20,8 @@ public sealed class AccessRuleTests(SharedStore shared) : IClassFixture<SharedSt
             ["signed in"] = new(Guid.NewGuid(), IsSignedIn: true),
             ["playback token"] = new() { Grant = new("token", null, MayDownload: false) },
             ["download token"] = new() { Grant = new("token", null, MayDownload: true) },
+            ["viewer"] = new(Guid.NewGuid()) { Role = GrantRole.Viewer },
+            ["editor"] = new(Guid.NewGuid()) { Role = GrantRole.Editor },
             ["owner"] = new(owner),
             ["admin"] = new(Guid.NewGuid(), IsAdmin: true),
         };
@@ -65,12 +67,19 @@ public sealed class AccessRuleTests(SharedStore shared) : IClassFixture<SharedSt
             ("signed in", host.Client((await host.RegisterAsync(Ct)).Token), ""),
             ("playback token", host.Client(), await TokenAsync(download: false)),
             ("download token", host.Client(), await TokenAsync(download: true)),
+            ("viewer", await GranteeAsync("viewer"), ""),
+            ("editor", await GranteeAsync("editor"), ""),
             ("admin", (await TestAccount.AdminAsync(host, Ct)).Http, ""),
             ("owner", owner.Http, ""),
         ];
         foreach (var (name, http, query) in callers)
         {
-            var list = name is "owner" or "admin" ? "/api/v1/videos" : "/api/v1/public/videos";
+            var list = name switch
+            {
+                "owner" or "admin" => "/api/v1/videos",
+                "viewer" or "editor" => "/api/v1/videos?scope=shared",
+                _ => "/api/v1/public/videos",
+            };
             using var download = await http.GetAsync($"{path}/download{query}", Ct); // the video has no tracks, which is found last
             (AccessAction Action, bool IsAllowed)[] seen =
             [
@@ -78,7 +87,8 @@ public sealed class AccessRuleTests(SharedStore shared) : IClassFixture<SharedSt
                 (AccessAction.Watch, await IsOkAsync(http, $"/video/{video}/status{query}")),
                 (AccessAction.Watch, await IsOkAsync(http, name is "owner" or "admin" ? path : $"/api/v1/public/videos/{video}{query}")),
                 (AccessAction.Download, (await download.Content.ReadAsStringAsync(Ct)).Contains("unknown-track", StringComparison.Ordinal)),
-                (AccessAction.Manage, await IsOkAsync(http, path + query)),
+                (AccessAction.Edit, await IsOkAsync(http, path + query)),
+                (AccessAction.Manage, await IsOkAsync(http, $"{path}/history{query}")),
             ];
             Assert.All(seen, each =>
                 Assert.Equal(
@@ -87,6 +97,13 @@ public sealed class AccessRuleTests(SharedStore shared) : IClassFixture<SharedSt
                 )
             );
             http.Dispose();
+        }
+
+        async Task<HttpClient> GranteeAsync(string role)
+        {
+            var (id, token) = await host.RegisterAsync(Ct);
+            await store.GrantAsync("video", video, id, role);
+            return host.Client(token);
         }
 
         async Task<string> TokenAsync(bool download) =>

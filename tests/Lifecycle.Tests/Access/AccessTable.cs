@@ -15,7 +15,7 @@ internal static class AccessTable
             .Select(line => line.Trim('|').Split('|', StringSplitOptions.TrimEntries)),
     ];
 
-    private static readonly string[] _actions = ["find", "watch", "download", "download a transcode", "manage"];
+    private static readonly string[] _actions = ["find", "watch", "download", "download a transcode", "edit", "manage"];
 
     public static IEnumerable<string> Callers => _rows[0][2..];
 

@@ -183,6 +183,7 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
             { "POST", "/api/v1/users/{userId}/transfer" },
             { "POST", "/api/v1/streams/{streamId}/playback-tokens" },
             { "GET", "/api/v1/public/broadcasts" },
+            { "GET", "/api/v1/public/channels/{channelId}" },
             { "GET", "/api/v1/public/channels/{channelId}/poster" },
             { "PUT", "/api/v1/channels/{channelId}/poster" },
             { "DELETE", "/api/v1/channels/{channelId}/poster" },

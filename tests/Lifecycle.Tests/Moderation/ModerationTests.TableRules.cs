@@ -50,7 +50,8 @@ public sealed partial class ModerationTests
             """
             with columns as materialized (
                 select table_name, column_name from information_schema.columns
-                where table_schema = 'public' and column_name = any($2) and data_type = 'uuid')
+                where table_schema = 'public' and column_name = any($2) and data_type = 'uuid'
+                    and table_name in (select tablename from pg_tables))
             select table_name::text from columns
             where query_to_xml(format('select 1 from %I where %I = %L', table_name, column_name, $1), false, true, '')::text <> ''
             """,

@@ -131,6 +131,42 @@ public sealed class LowLatencyTests(LiveStack stack) : IClassFixture<LiveStack>
         Assert.Equal((5, true), (addresses.Count(), response.Headers.CacheControl!.NoStore));
     }
 
+    [Fact]
+    public async Task A_member_s_token_opens_a_channel_s_parts_only_while_the_member_has_a_grant()
+    {
+        await BeginAsync();
+        using SigningPair key = new() { Id = Guid.CreateVersion7() };
+        var (channel, member) = ("ch_0123456789abcdef", Guid.NewGuid());
+        await stack.Store.ExecuteAsync(
+            """
+            with people as (
+                insert into users (id, email, password_hash, role) select id, id || '@example.com', '', 'user' from unnest(array[$2, $5]) id),
+            key as (insert into signing_keys (id, owner_id, name, public_key) values ($2, $2, 'test', $3)),
+            channel as (
+                insert into channels (id, owner_id, title, visibility, latency, reconnect_seconds, slots, passthrough, is_rehearsal)
+                values ($4, $2, 'Sunday', 'private', 'low', 60, 1, true, false))
+            update streams set metadata = '{"visibility":"private"}', owner_id = $2, channel_id = $4 where id = $1
+            """,
+            _broadcast.Id,
+            key.Id,
+            key.PublicKey,
+            channel,
+            member
+        );
+        var claims = SigningPair.Claims(channel);
+        claims["vp_user"] = member;
+        await stack.Store.GrantAsync("channel", channel, member, "viewer");
+        await ExpectAsync(HttpStatusCode.OK);
+        await stack.Store.ExecuteAsync("delete from group_members where user_id = $1", member);
+        await ExpectAsync(HttpStatusCode.NotFound);
+
+        // Each token has another signature, so the replica asks the database.
+        Task ExpectAsync(HttpStatusCode status) =>
+            Assert.AllAsync((string[])["status", "manifest", "manifest/240p", "segment/v0-240p-00001.m4s"], async route =>
+                Assert.Equal(status, await stack.Replica.StatusAsync($"{_broadcast.Path}/{route}?token={key.Token(claims)}"))
+            );
+    }
+
     private async Task<string> GetAsync(string route)
     {
         var text = await stack.Replica.Client.GetStringAsync($"{_broadcast.Path}/{route}", Ct);
