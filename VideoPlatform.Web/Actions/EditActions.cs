@@ -13,18 +13,7 @@ internal static class EditActions
     {
         var video = own.MapGroup("/videos/{id:guid}");
         MapPoster(video);
-        video.MapPost("/trim", (HttpContext context, PlatformApi api, Guid id, IFormCollection form) => StartAsync(
-                context,
-                api,
-                HttpMethod.Put,
-                $"{id}/trim",
-                new
-                {
-                    start = TimeOf(context, form["start"]) ?? 0,
-                    end = TimeOf(context, form["end"]),
-                    remove_older = form.ContainsKey("remove_older"),
-                }
-            ));
+        video.MapPost("/trim", TrimAsync);
         video.MapGet("/trim/cues", async (PlatformApi api, Guid id, double start, double? end) =>
             Results.Json(
                 await api.GetAsync<DividedCueList>($"/api/v1/videos/{id}/trim/cues?start={start:F3}{(end is null ? "" : $"&end={end:F3}")}")
@@ -53,6 +42,20 @@ internal static class EditActions
                     }
                 )
             ));
+    }
+
+    private static async Task<IResult> TrimAsync(HttpContext context, PlatformApi api, Guid id, IFormCollection form)
+    {
+        var (start, end) = (TimeOf(context, form["start"]) ?? 0, TimeOf(context, form["end"]));
+        var body = new
+        {
+            start,
+            end,
+            remove_older = form.ContainsKey("remove_older"),
+        };
+        return end <= start
+            ? context.Fail(context.Say("The end must come after the start."))
+            : await StartAsync(context, api, HttpMethod.Put, $"{id}/trim", body);
     }
 
     private static void MapPoster(RouteGroupBuilder video)

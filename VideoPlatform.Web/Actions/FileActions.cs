@@ -50,15 +50,21 @@ internal static class FileActions
             );
             return context.Done("Saved.");
         });
-        own.MapGet("/videos/{id:guid}/{file:regex(^(source|download|analytics)$)}", RelayAsync);
+        own.MapGet(
+            "/videos/{id:guid}/{file:regex(^(source|download|analytics)$)}",
+            (HttpContext context, PlatformApi api, Guid id, string file) => RelayAsync(context, api, $"videos/{id}/{file}")
+        );
+        own.MapGet("/playlists/{id:guid}/analytics", (HttpContext context, PlatformApi api, Guid id) =>
+            RelayAsync(context, api, $"playlists/{id}/analytics")
+        );
     }
 
     /// <summary>Passes on a file of the owner's. The browser has no credential for the API, and no playback token opens these.</summary>
-    private static async Task<IResult> RelayAsync(HttpContext context, PlatformApi api, Guid id, string file)
+    private static async Task<IResult> RelayAsync(HttpContext context, PlatformApi api, string path)
     {
         using var response = await api.SendAsync(
             HttpMethod.Get,
-            $"/api/v1/videos/{id}/{file}{context.Request.QueryString}",
+            $"/api/v1/{path}{context.Request.QueryString}",
             null,
             asStream: true,
             accept: HttpStatusCode.RequestedRangeNotSatisfiable

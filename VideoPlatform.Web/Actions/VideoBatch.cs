@@ -4,7 +4,7 @@ using static VideoPlatform.Web.Components.Marked;
 
 namespace VideoPlatform.Web.Actions;
 
-/// <summary><c>POST /web/videos/batch</c>: changes the videos that were chosen in the library.</summary>
+/// <summary><c>POST /web/videos/batch</c>: changes the selected videos.</summary>
 internal static class VideoBatch
 {
     /// <summary>The API's limit for one request.</summary>
@@ -12,9 +12,16 @@ internal static class VideoBatch
 
     public static void MapVideoBatch(this RouteGroupBuilder own) => own.MapPost("/videos/batch", ChangeAsync);
 
-    /// <param name="action">delete, restore, or the new visibility.</param>
-    private static async Task<IResult> ChangeAsync(HttpContext context, PlatformApi api, [FromForm] Guid[] ids, [FromForm] string action)
+    /// <param name="action">delete, restore, playlist, or the new visibility.</param>
+    private static async Task<IResult> ChangeAsync(HttpContext context, PlatformApi api, [FromForm] Guid[]? ids, [FromForm] string action)
     {
+        ids ??= [];
+        if (action == "playlist")
+        {
+            var form = await context.Request.ReadFormAsync(context.RequestAborted);
+            return await PlaylistAdditions.AddAsync(context, api, [.. ids.Distinct()], form);
+        }
+
         List<BatchOutcome> results = [];
         foreach (var some in ids.Distinct().Chunk(MaxIds))
         {

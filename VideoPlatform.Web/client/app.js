@@ -6,6 +6,7 @@ import { refresh, watchParts, watchVideos } from './live.js';
 import { more, renew, restart, watchEnds } from './paging.js';
 import { preparePlaylists } from './playlist.ts';
 import { post } from './post.js';
+import './reorder.ts';
 import { chooseAll, chooseNone, chosen, countChosen } from './selection.ts';
 import { t } from './texts.js';
 import { readable } from './times.js';

@@ -1,7 +1,13 @@
 // Keeps what was typed into a form with data-draft while another tab of the page is open, and asks before the page is left with it.
+import { ask } from './ask.js';
 import { t } from './texts.js';
 
 type Field = HTMLInputElement | HTMLTextAreaElement;
+
+/** An element with data-guarded. Its changes are not in fields and cannot be kept, so opening another tab asks first too. */
+export type Editor = HTMLElement & { hasChanges?: () => boolean };
+
+const changedEditor = () => [...document.querySelectorAll<Editor>('[data-guarded]')].find(editor => editor.hasChanges?.());
 
 /** The changed values of each form, by its action and the field's name. Other fields keep following what is stored. */
 const drafts = new Map<string, Map<string, string>>();
@@ -39,9 +45,21 @@ export function forgetDraft(form: HTMLFormElement): void {
   for (const action of drafts.keys()) if (ended && `${action}/`.includes(ended)) drafts.delete(action);
 }
 
+async function guardTab(event: Event): Promise<void> {
+  const tab = (event.target as Element).closest<HTMLElement>('[data-in-place] a, a[data-in-place]');
+  const editor = tab && changedEditor();
+  if (!tab || !editor) return;
+  event.preventDefault();
+  event.stopPropagation();
+  if (!(await ask(t('Discard your corrections?'), t('Discard')))) return;
+  editor.hasChanges = undefined;
+  tab.click();
+}
+
+addEventListener('click', guardTab, { capture: true });
 document.addEventListener('input', ({ target }) => {
   const form = (target as Element).closest<HTMLFormElement>('form[data-draft]');
   if (form) keep(form);
 });
 addEventListener('refreshed', () => document.querySelectorAll<HTMLFormElement>('form[data-draft]').forEach(restore));
-addEventListener('beforeunload', event => drafts.size > 0 && event.preventDefault());
+addEventListener('beforeunload', event => (drafts.size > 0 || changedEditor()) && event.preventDefault());

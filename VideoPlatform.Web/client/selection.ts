@@ -1,4 +1,4 @@
-// The selected videos of the library.
+// The selected videos of the library, the upload page or a playlist's picker.
 import { more } from './paging.js';
 import { t } from './texts.js';
 import { toast } from './toast.js';
@@ -6,10 +6,10 @@ import { toast } from './toast.js';
 /** The server reads 1,024 fields of a form. */
 const maxSelected = 1000;
 
-/** A page costs two of the ten API requests that an account has each second. */
-const pauseMilliseconds = 250;
+/** A page costs three of the ten API requests that an account has each second. */
+const pauseMilliseconds = 350;
 
-const boxes = () => [...document.querySelectorAll<HTMLInputElement>('input[name=ids]')];
+const boxes = () => [...document.querySelectorAll<HTMLInputElement>('[type=checkbox][name=ids]:enabled')];
 const nextPage = () => document.querySelector<HTMLAnchorElement>('a[data-more]:not([hidden])');
 
 export const chosen = () => boxes().filter(box => box.checked);
@@ -17,7 +17,7 @@ export const chosen = () => boxes().filter(box => box.checked);
 /** Shows their number, and makes the buttons ask before several videos get an audience or are deleted. */
 export function countChosen(): void {
   const [form, count] = [document.getElementById('chosen'), chosen().length];
-  form?.querySelector('output')?.replaceChildren(t('{0} selected', count));
+  form?.querySelector('output')?.replaceChildren(t('{0} selected|{0} selected', count));
   for (const button of form?.querySelectorAll<HTMLElement>('[data-audience]') ?? []) {
     button.dataset.confirm = count > 1 ? `${t('Change who can watch {0} videos?', count)} ${button.dataset.audience}` : '';
   }
@@ -47,3 +47,22 @@ export async function chooseAll(form: HTMLFormElement): Promise<void> {
     countChosen();
   }
 }
+
+let lastClicked: string | undefined;
+
+// With Shift, the videos between this click and the previous one follow it.
+document.addEventListener('click', ({ target, shiftKey }) => {
+  if (!(target instanceof HTMLInputElement) || target.name !== 'ids') return;
+  const all = boxes();
+  const [from, to] = [all.findIndex(box => box.value === lastClicked), all.indexOf(target)];
+  if (shiftKey && from >= 0) for (const box of all.slice(Math.min(from, to), Math.max(from, to) + 1)) box.checked = target.checked;
+  lastClicked = target.value;
+});
+
+// "Add to playlist" closes when its form was accepted.
+document.addEventListener('reset', ({ target }) => {
+  const panel = (target as Element).querySelector('.playlist-choice')?.closest('details');
+  if (!panel?.open) return;
+  panel.open = false;
+  panel.querySelector('summary')?.focus();
+});

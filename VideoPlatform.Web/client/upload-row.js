@@ -6,6 +6,7 @@ import { t } from './texts.js';
 import { announce } from './toast.js';
 import { discard, transfer } from './transfer.js';
 import { size, span } from './units.js';
+import { deselect, select, showPoster } from './uploaded.ts';
 
 const uploader = document.querySelector('[data-uploader]');
 const template = document.getElementById('upload-row');
@@ -57,9 +58,10 @@ export class UploadRow {
     this.element.querySelector('[data-do=remove]').ariaLabel = t('Remove {0}', this.name);
     this.element.querySelector('[data-do=remove]').onclick = () => this.remove();
     this.button.onclick = () => this.next();
-    this.element.addEventListener('change', () => this.describe());
+    this.element.querySelector('[name=ids]').ariaLabel = t('Select {0}', this.name);
+    this.element.querySelector('.upload-fields').addEventListener('change', () => this.describe());
     this.uploadBar.value = this.sent / (this.size || 1); // a file can be empty
-    if (file) this.become('waiting', t('Waits for its turn'));
+    if (file) this.become('waiting', t('Queued'));
     else this.become('missing', t('{0} % is there. Choose {1} again to continue.', Math.floor((100 * this.sent) / this.size), this.name));
   }
 
@@ -186,6 +188,7 @@ export class UploadRow {
   }
 
   follow() {
+    select(this.element, this.videoId);
     this.say('processing', t('Queued'));
     const onStatus = async ({ state, progress }) => {
       if (state === 'PROCESSING') {
@@ -195,6 +198,7 @@ export class UploadRow {
       else if (state === 'FAILED') {
         const status = await fetch(`/video/${this.videoId}/status?token=${this.token}`).then(response => response.json()).catch(() => ({}));
         this.say('processing', t('Failed'));
+        deselect(this.element);
         // Another attempt helps against everything but the file itself.
         this.fail(status.reason ?? t('The video could not be processed.'), status.category === 'media' ? null : () => this.retry());
       }
@@ -204,6 +208,7 @@ export class UploadRow {
 
   ready() {
     this.become('ready');
+    showPoster(this.element, this.videoId);
     this.processingBar.value = 1;
     this.say('processing', t('Ready'));
     const links = this.element.querySelector('[data-part=links]');

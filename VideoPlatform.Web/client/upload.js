@@ -23,7 +23,7 @@ visibility.addEventListener('change', () => localStorage.setItem(choice, visibil
 
 const page = {
   enqueue(row) {
-    row.become('waiting', t('Waits for its turn'));
+    row.become('waiting', t('Queued'));
     queue.push(row);
     next();
   },

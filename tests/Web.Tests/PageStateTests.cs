@@ -77,7 +77,7 @@ public sealed class PageStateTests(Site site) : IClassFixture<Site>
     }
 
     [Theory]
-    [InlineData("pending", "Waiting for a worker", "Almost there")]
+    [InlineData("pending", "Queued", "Almost there")]
     [InlineData("failed", "Not a video.", "could not be processed")]
     public async Task A_video_that_cannot_be_played_says_why(string status, string toOwner, string toViewer)
     {

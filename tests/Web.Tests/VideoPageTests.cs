@@ -14,7 +14,7 @@ public sealed class VideoPageTests(Site site) : IClassFixture<Site>
     [InlineData("jobs", "No jobs")]
     [InlineData("events", "Processing began")]
     [InlineData("json", "YOUR_KEY")]
-    public async Task Each_tab_has_its_part_below_the_player(string tab, string expected)
+    public async Task Each_tab_has_its_part_beside_the_player(string tab, string expected)
     {
         site.Answer(Api, 200, Fixtures.Video);
         site.Answer($"{Api}/conformance", 200, """{"checks":[{"name":"start-with-key-frame","passed":true,"detail":"4 tracks"}]}""");

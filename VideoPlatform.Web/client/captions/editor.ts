@@ -1,5 +1,5 @@
 // Corrects the cues of a track. It is saved as a whole, and only if it has not changed elsewhere.
-import { ask } from '../ask.js';
+import type { Editor } from '../drafts.ts';
 import { post } from '../post.js';
 import { t } from '../texts.js';
 import { toast } from '../toast.js';
@@ -17,7 +17,7 @@ const escaped = (typed: string) =>
     .replace(/\n\s*\n/g, '\n')
     .trim();
 
-export async function start(root: HTMLElement): Promise<void> {
+export async function start(root: Editor): Promise<void> {
   const { address = '', language = '' } = root.dataset;
   const [list, status, problem] = ['ol', '[role=status]', '.problem'].map(selector => partOf(root, selector));
   const [add, earlier, later] = ['add', 'earlier', 'later'].map(name => partOf(root, `[data-do=${name}]`));
@@ -115,23 +115,6 @@ export async function start(root: HTMLElement): Promise<void> {
   earlier.onclick = () => form.reportValidity() && focus(first - pageSize);
   later.onclick = () => form.reportValidity() && focus(first + pageSize);
   search.oninput = () => show(0);
-  askBeforeLeaving(() => root.isConnected && webVttOf(cues) !== saved);
+  root.hasChanges = () => webVttOf(cues) !== saved;
   show(0);
-}
-
-function askBeforeLeaving(hasChanges: () => boolean): void {
-  let isConfirmed = false;
-  addEventListener('beforeunload', event => hasChanges() && event.preventDefault());
-  addEventListener(
-    'click',
-    async event => {
-      const tab = (event.target as Element).closest<HTMLElement>('[data-in-place] a, a[data-in-place]');
-      if (!tab || isConfirmed || !hasChanges()) return;
-      event.preventDefault();
-      event.stopPropagation();
-      isConfirmed = await ask(t('Discard your corrections?'), t('Discard'));
-      if (isConfirmed) tab.click();
-    },
-    { capture: true },
-  );
 }

@@ -68,6 +68,30 @@ public sealed class LibraryTests(Platform platform)
     }
 
     [Fact]
+    public async Task A_range_is_selected_with_Shift_added_to_a_new_playlist_and_ordered_by_dragging()
+    {
+        using var account = await Account.NewAsync(platform);
+        await FillAsync(account, 5);
+        await using var visitor = await Visitor.OpenAsync(platform, account);
+        var page = visitor.Page;
+        await page.GotoAsync("/library?view=table");
+        await page.GetByRole(AriaRole.Checkbox).Nth(1).ClickAsync();
+        await page.GetByRole(AriaRole.Checkbox).Nth(3).ClickAsync(new() { Modifiers = [KeyboardModifier.Shift] });
+        await page.GetByText("Add to playlist").ClickAsync();
+        await page.GetByLabel("Name of the new playlist").FillAsync("Biology");
+        await page.Keyboard.PressAsync("Enter");
+        await Assertions.Expect(page.GetByText("Added 3 videos to Biology.")).ToBeVisibleAsync();
+        var playlist = Assert.Single(await page.Locator("[name=playlist_id]").SelectOptionAsync("Biology"));
+        await Assertions.Expect(page.Locator("tbody tr")).ToHaveCountAsync(3);
+
+        await page.GotoAsync($"/playlists/{playlist}/edit");
+        var rows = page.Locator(".order li");
+        await rows.First.Locator("[draggable=true]").DragToAsync(rows.Last);
+        await Assertions.Expect(rows).ToContainTextAsync(["clip-3", "clip-2", "clip-4"]);
+        Assert.Empty(visitor.Errors);
+    }
+
+    [Fact]
     public async Task A_filter_changes_the_address_and_the_list_and_Back_returns()
     {
         using var account = await Account.NewAsync(platform);

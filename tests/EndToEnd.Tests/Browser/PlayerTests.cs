@@ -189,7 +189,7 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
         await Page.GotoAsync($"/videos/{_video}");
         await _visitor.PlayAsync();
         foreach (
-            var (tab, text) in new[] { ("Renditions", "Conformance"), ("Events", "Ready to watch"), ("JSON", "curl"), ("Share", "Embed") }
+            var (tab, text) in new[] { ("Advanced", "Conformance"), ("Events", "Ready to watch"), ("JSON", "curl"), ("Share", "Embed") }
         )
         {
             await Page.GetByRole(AriaRole.Link, new() { Name = tab, Exact = true }).ClickAsync();
