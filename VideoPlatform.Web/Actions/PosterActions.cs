@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
+using static VideoPlatform.Web.Components.Marked;
 
 namespace VideoPlatform.Web.Actions;
 
@@ -19,18 +20,28 @@ internal static class PosterActions
             using var poster = await api.SendAsync(HttpMethod.Get, $"{(readAt ?? changedAt)(id)}/poster", null);
             return Results.Bytes(await poster.Content.ReadAsByteArrayAsync(context.RequestAborted), "image/jpeg");
         });
-        owner
-            .MapPost("/poster", async (HttpContext context, PlatformApi api, string id) =>
-            {
-                using StreamContent image = new(context.Request.Body) { Headers = { ContentLength = context.Request.ContentLength } };
-                using var stored = await api.SendAsync(HttpMethod.Put, $"{changedAt(id)}/poster", image);
-                return context.Done("The poster was changed.");
-            })
-            .WithMetadata(new RequestSizeLimitAttribute(MaxImageBytes));
+        owner.MapImageUpload("/poster", route => $"{changedAt($"{route["id"]}")}/poster", Text("The poster was changed."));
         owner.MapPost("/poster/delete", async (HttpContext context, PlatformApi api, string id) =>
         {
             using var removed = await api.SendAsync(HttpMethod.Delete, $"{changedAt(id)}/poster", null);
             return context.Done("The poster was changed.");
         });
     }
+
+    /// <summary>Passes a request's body on to the API as an image.</summary>
+    /// <param name="storedAt">Returns the API's path.</param>
+    public static void MapImageUpload(
+        this RouteGroupBuilder group,
+        string pattern,
+        Func<RouteValueDictionary, string> storedAt,
+        string done
+    ) =>
+        group
+            .MapPost(pattern, async (HttpContext context, PlatformApi api) =>
+            {
+                using StreamContent image = new(context.Request.Body) { Headers = { ContentLength = context.Request.ContentLength } };
+                using var stored = await api.SendAsync(HttpMethod.Put, storedAt(context.Request.RouteValues), image);
+                return context.Done(done);
+            })
+            .WithMetadata(new RequestSizeLimitAttribute(MaxImageBytes));
 }

@@ -1,5 +1,5 @@
-using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
+using static VideoPlatform.Web.Components.Marked;
 
 namespace VideoPlatform.Web.Actions;
 
@@ -14,13 +14,7 @@ internal static class SiteActions
             await api.Client.UpdateSiteAsync(edit, context.RequestAborted);
             return context.Done("Saved.");
         });
-        own.MapPost("/site/logo", async (HttpContext context, PlatformApi api) =>
-            {
-                using StreamContent image = new(context.Request.Body) { Headers = { ContentLength = context.Request.ContentLength } };
-                using var stored = await api.SendAsync(HttpMethod.Put, "/api/v1/site/logo", image);
-                return context.Done("The logo was changed.");
-            })
-            .WithMetadata(new RequestSizeLimitAttribute(PosterActions.MaxImageBytes));
+        own.MapImageUpload("/site/logo", _ => "/api/v1/site/logo", Text("The logo was changed."));
         own.MapPost("/site/logo/delete", async (HttpContext context, PlatformApi api) =>
         {
             await api.Client.DeleteSiteLogoAsync(context.RequestAborted);

@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Branding;
 using Microsoft.AspNetCore.Components.Endpoints;
+using VideoPlatform.Web.Api;
 
 namespace VideoPlatform.Web.Branding;
 
@@ -14,6 +15,9 @@ internal sealed class SiteCache(IHttpClientFactory clients, TimeProvider time)
     private long? _loadedAt;
 
     public SiteInfo Current { get; private set; } = new(SiteRules.DefaultName);
+
+    /// <summary>The shades of the accent colour, for the root element of a page.</summary>
+    public string? Style { get; private set; }
 
     /// <summary>Renews <see cref="Current"/> if it is too old. Concurrent pages share one request.</summary>
     public Task RenewAsync()
@@ -44,10 +48,10 @@ internal sealed class SiteCache(IHttpClientFactory clients, TimeProvider time)
     {
         using var http = clients.CreateClient();
         using CancellationTokenSource limit = new(_timeout, time);
-        VideoPlatformClient client = new(http, new() { Endpoint = new("http://upload-api"), RetryFor = TimeSpan.Zero });
         try
         {
-            Current = await client.GetSiteAsync(limit.Token);
+            Current = await PlatformClients.Over(http).GetSiteAsync(limit.Token);
+            Style = Palette.StyleOf(Current.AccentColor);
         }
         catch (Exception exception) when (exception is VideoPlatformException or HttpRequestException or OperationCanceledException)
         {
