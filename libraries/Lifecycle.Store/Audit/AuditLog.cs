@@ -11,6 +11,9 @@ public sealed class AuditOptions
     public int RetentionDays { get; set; } = 365;
 }
 
+/// <param name="ActorName">The account's current display name and address, while it exists.</param>
+/// <param name="ResourceName">The resource's current title or name, while it exists. A job has its video's.</param>
+/// <param name="DetailNames">The same for each detail whose value is an id.</param>
 public sealed record AuditEntry(
     long Id,
     DateTimeOffset At,
@@ -19,7 +22,10 @@ public sealed record AuditEntry(
     string? Address,
     string Action,
     string ResourceId,
-    IReadOnlyDictionary<string, string> Details
+    IReadOnlyDictionary<string, string> Details,
+    string? ActorName = null,
+    string? ResourceName = null,
+    IReadOnlyDictionary<string, string>? DetailNames = null
 );
 
 /// <summary>Selects entries. Null matches all.</summary>

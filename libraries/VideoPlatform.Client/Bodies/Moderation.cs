@@ -39,6 +39,13 @@ public sealed record AuditEntryInfo(
     string Action,
     string ResourceId,
     IReadOnlyDictionary<string, string> Details
-);
+)
+{
+    public string? ActorName { get; init; }
+    public string? ResourceName { get; init; }
+
+    /// <summary>The title or name for each detail whose value is an id.</summary>
+    public IReadOnlyDictionary<string, string>? DetailNames { get; init; }
+}
 
 public sealed record AuditList(IReadOnlyList<AuditEntryInfo> Entries, string? Next);

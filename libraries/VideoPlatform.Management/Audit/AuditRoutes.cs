@@ -23,6 +23,7 @@ internal static class AuditRoutes
         services.AddValidatedOptions<AuditOptions>(AuditOptions.Section);
         return services
             .AddSingleton<AuditLog>()
+            .AddSingleton<AuditNames>()
             .AddPeriodicService<AuditLog>("audit retention", TimeSpan.FromMinutes(10), (log, ct) => log.DeleteExpiredAsync(ct));
     }
 
@@ -43,14 +44,15 @@ internal static class AuditRoutes
             .WithExample(
                 $$"""
                 {"entries":[{"id":812,"at":"2025-01-17T11:00:00Z","actor_id":"{{Example.User}}","actor_email":"admin@example.com",
-                "address":"203.0.113.7","action":"video.take_down","details":{"reason":"Spam."},"resource_id":"{{Example.Video}}"}],
-                "next":"812"}
+                "address":"203.0.113.7","action":"video.take_down","details":{"reason":"Spam."},"resource_id":"{{Example.Video}}",
+                "actor_name":"Ada (admin@example.com)","resource_name":"Holiday","detail_names":{} }],"next":"812"}
                 """
             );
 
     private static async Task<IResult> ListAsync(
         AuditLog log,
         AccountNames names,
+        AuditNames titles,
         string? actor,
         string? action,
         string? resource,
@@ -84,7 +86,8 @@ internal static class AuditRoutes
 
         AuditFilter filter = new(await names.ResolveAsync(actor, ct), Given(action), Given(resource), from, to);
         var rows = await log.ListAsync(filter, below, page.Asked, ct);
-        AuditBody body = new([.. rows.Take(page.Size)], rows.Count > page.Size ? $"{rows[page.Size - 1].Id}" : null);
+        var entries = await titles.AddToAsync([.. rows.Take(page.Size)], ct);
+        AuditBody body = new(entries, rows.Count > page.Size ? $"{rows[page.Size - 1].Id}" : null);
         return PlainJson.Answer(body, AuditJson.Default.AuditBody);
 
         static string? Given(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
