@@ -8,17 +8,20 @@ import { canSeek } from './webkit.ts';
  */
 export function failures(player, video) {
   const box = player.querySelector('.failure');
-  let isCutOff = false, repairedAt = 0, goOnAt = 0, timer;
+  let isCutOff = false, hasAccess = true, repairedAt = 0, goOnAt = 0, timer;
 
+  const doubtAccess = () => player.dispatchEvent(new Event('accessdoubted'));
   const say = why => {
+    if (!hasAccess) return;
     for (const text of box.querySelectorAll('[data-why]')) text.hidden = text.dataset.why !== why;
     box.hidden = false;
     if (why !== 'lost') player.dispatchEvent(new Event('failure'));
+    if (why === 'gone') doubtAccess();
   };
   const reload = async (isWanted = !video.paused, source = undefined) => {
     goOnAt = video.currentTime || goOnAt; // 0 if the last attempt has loaded nothing
     clearTimeout(timer);
-    box.hidden = true;
+    box.hidden = hasAccess = true;
     video.autoplay = false; // it would also start a video that the visitor has paused
     if (source) {
       video.src = source; // loads it
@@ -62,10 +65,31 @@ export function failures(player, video) {
     });
   });
   video.addEventListener('error', () => !video.api && say('unplayable')); // browsers that play HLS themselves
+  player.addEventListener('accessended', () => {
+    say('withdrawn');
+    hasAccess = isCutOff = false;
+    goOnAt = video.currentTime || goOnAt;
+    clearTimeout(timer);
+    unload(video);
+  });
+  player.addEventListener('accessrestored', () => !box.hidden && reload(!hasAccess || !video.paused));
+  video.addEventListener('play', () => !hasAccess && video.pause());
   box.querySelector('button').addEventListener('click', () => {
-    reload(true);
+    if (hasAccess) reload(true);
+    else doubtAccess(); // loading could succeed from the browser's cache
     player.focus();
   });
   if (!canPlay(video)) say('unsupported');
   return reload;
+}
+
+/** Stops a video and discards what it has buffered. */
+function unload(video) {
+  video.pause();
+  if (document.pictureInPictureElement) document.exitPictureInPicture().catch(() => {});
+  video.api?.stopLoad();
+  video.api?.detachMedia();
+  for (const source of video.nativeEl.querySelectorAll('source')) source.remove(); // for AirPlay
+  video.nativeEl.removeAttribute('src');
+  video.nativeEl.load();
 }

@@ -7,7 +7,7 @@ const ownKeys = 'input, textarea, select, media-volume-range, [contenteditable],
  * The player's keys. They work while it has the focus, and with data-keys="page" on the whole page. Keys without Ctrl or Alt can disturb those
  * who speak or use a switch, so the list of keys can confine them to the player (WCAG 2.1.4).
  */
-export function keys(player, video, hint, toggleStatistics) {
+export function keys(player, video, hint, toggleStatistics, openCaptionStyle) {
   const help = player.parentElement.querySelector('.player-keys');
   const isEverywhere = help.querySelector('input');
   if (isEverywhere) {
@@ -46,6 +46,7 @@ export function keys(player, video, hint, toggleStatistics) {
     },
     f: () => ask(document.fullscreenElement ? 'exitfullscreen' : 'enterfullscreen'),
     c: () => (player.mediaStore.getState().mediaSubtitlesList?.length ? ask('togglesubtitles') : hint('nocaptions')),
+    s: openCaptionStyle,
     p: () => ask(document.pictureInPictureElement ? 'exitpip' : 'enterpip'),
     i: toggleStatistics,
     '?': () => help.showModal(),

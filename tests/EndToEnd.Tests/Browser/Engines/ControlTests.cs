@@ -74,7 +74,7 @@ public sealed class ControlTests(Platform platform)
         await watcher.UntilAsync("video.readyState > 0 && isShown('media-captions-button')");
         watcher.Run("document.querySelector('.embed').style = 'margin: 0; width: 328px; height: 185px'");
         watcher.Click("media-settings-menu-button");
-        await AllShowAsync("document.querySelectorAll('media-settings-menu > *')", 4, "settings");
+        await AllShowAsync("document.querySelectorAll('media-settings-menu > *')", 5, "settings");
         watcher.Click("media-settings-menu-button");
         await watcher.SettledAsync();
         await watcher.OpenMenuAsync("media-playback-rate-menu");
