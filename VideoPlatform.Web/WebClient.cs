@@ -30,7 +30,7 @@ public static class WebClient
         // 1. Common services, the platform's API, the visitor's session.
         builder.AddServiceDefaults(exception => exception is HttpRequestException);
         builder.Services.AddValidatedOptions<WebOptions>(WebOptions.Section);
-        builder.Services.AddPlatformApi().AddSessions();
+        builder.Services.AddPlatformApi().AddSessions().AddSingleton<OpenReports>();
         builder.AddSingleSignOn();
         builder.Services.AddLocalization(options => options.ResourcesPath = "Texts");
         builder.Services.AddRazorComponents();

@@ -17,7 +17,9 @@ public sealed class AccountTests(Platform platform)
         await page.GotoAsync("/sign-up");
         await Assertions.Expect(page.GetByLabel("Email")).ToBeFocusedAsync();
         await visitor.SignAsync("Create an account", email, Account.Password);
-        await visitor.FollowAsync($"Account of {email}");
+        await visitor.PressAsync($"Account of {email}");
+        await visitor.FollowAsync("Account");
+        await page.ArrivesAsync("/account");
         await visitor.PressAsync("Sign out");
         await page.ArrivesAsync("/");
         await page.GotoAsync("/account"); // leads to the sign-in and back

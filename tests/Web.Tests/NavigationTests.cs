@@ -1,0 +1,53 @@
+using System.Net;
+
+namespace Web.Tests;
+
+public sealed class NavigationTests(Site site) : IClassFixture<Site>
+{
+    private const string Reports = "/api/v1/reports";
+    private const string Page = $"/watch/{Fixtures.Id}/report";
+
+    [Theory]
+    [InlineData("viewer", false, false)]
+    [InlineData("user", true, false)]
+    [InlineData("admin", true, true)]
+    public async Task The_header_offers_what_the_role_can_use(string role, bool hasJobs, bool administers)
+    {
+        var header = await HeaderAsync(role, Page);
+        var main = header.Split("</nav>")[0];
+        Assert.Contains("\"/groups\"", main);
+        Assert.DoesNotContain("\"/jobs\"", main);
+        Assert.Equal(hasJobs, header.Contains("\"/jobs\""));
+        Assert.Equal((administers, administers), (header.Contains("/admin/usage"), header.Contains("/admin/audit")));
+    }
+
+    [Theory]
+    [InlineData(2, "2 open reports")]
+    [InlineData(10, "More than 9 open reports")]
+    public async Task Only_admins_see_the_open_reports_and_few_pages_ask_for_them(int count, string badge)
+    {
+        site.Answer(Reports, 200, $$"""{"reports":[{{string.Join(',', Enumerable.Repeat("""{"video_status":"ready"}""", count))}}]}""");
+        Assert.Contains(badge, await HeaderAsync("admin", "/admin/reports"));
+
+        site.Answer(Reports, 503, "{}");
+        site.Asked.Clear();
+        for (var page = 0; page < 5; page++)
+        {
+            Assert.Contains(badge, await HeaderAsync("admin", Page));
+        }
+
+        Assert.DoesNotContain("open report", await HeaderAsync("user", Page));
+        Assert.InRange(site.Asked.Count(asked => asked.Path == Reports), 0, 1);
+
+        site.Answer(Reports, 200, """{"reports":[]}""");
+        Assert.DoesNotContain("open report", await HeaderAsync("admin", "/admin/reports"));
+    }
+
+    private async Task<string> HeaderAsync(string role, string page)
+    {
+        site.Answer("/api/v1/auth/me", 200, Fixtures.Me.Replace("\"user\"", $"\"{role}\""));
+        var (status, html, _) = await site.OpenAsync(page);
+        Assert.Equal(HttpStatusCode.OK, status);
+        return html.Split("</header>")[0];
+    }
+}
