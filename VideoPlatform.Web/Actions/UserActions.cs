@@ -44,11 +44,11 @@ internal static class UserActions
             return context.Done("The account was deleted.");
         });
         own.MapPost("/users/{id:guid}/reset-link", async (HttpContext context, PlatformApi api, Guid id) =>
-            Give(context, await api.SendAsync<CreatedLink>(HttpMethod.Post, $"/api/v1/users/{id}/reset-link", new { }))
+            context.Give(
+                context.Absolute((await api.SendAsync<CreatedLink>(HttpMethod.Post, $"/api/v1/users/{id}/reset-link", new { })).Url)
+            )
         );
-        own.MapPost("/invitations", async (HttpContext context, PlatformApi api, [FromForm] string email, [FromForm] string role) =>
-            Give(context, await api.SendAsync<CreatedLink>(HttpMethod.Post, "/api/v1/invitations", new { email, role }))
-        );
+        own.MapPost("/invitations", InvitationForm.InviteAsync);
         own.MapPost("/invitations/{id:guid}/revoke", async (HttpContext context, PlatformApi api, Guid id) =>
         {
             using var revoked = await api.SendAsync(HttpMethod.Delete, $"/api/v1/invitations/{id}", null);
@@ -57,6 +57,6 @@ internal static class UserActions
     }
 
     /// <summary>Without a configured public address the link is relative, and the admin's own view of the site completes it.</summary>
-    private static IResult Give(HttpContext context, CreatedLink link) =>
-        context.Give(link.Url.StartsWith('/') ? $"{context.Request.Scheme}://{context.Request.Host}{link.Url}" : link.Url);
+    public static string Absolute(this HttpContext context, string link) =>
+        link.StartsWith('/') ? $"{context.Request.Scheme}://{context.Request.Host}{link}" : link;
 }

@@ -2,6 +2,7 @@
 import { ask } from './ask.js';
 import './captions/elements.ts';
 import { forgetDraft } from './drafts.ts';
+import { showGiven } from './given.ts';
 import { refresh, watchParts, watchVideos } from './live.js';
 import { more, renew, restart, watchEnds } from './paging.js';
 import { preparePlaylists } from './playlist.ts';
@@ -13,12 +14,6 @@ import { readable } from './times.js';
 import { toast } from './toast.js';
 
 const byId = id => document.getElementById(id);
-
-function keep(text) {
-  const dialog = byId('keep');
-  dialog.querySelector('textarea').value = text;
-  dialog.showModal();
-}
 
 document.addEventListener('submit', async event => {
   const { target: form, submitter } = event;
@@ -35,7 +30,7 @@ document.addEventListener('submit', async event => {
   try {
     const answer = await post(form.getAttribute('action'), data);
     forgetDraft(form);
-    if (form.dataset.answer === 'copy') keep(answer.message);
+    if (form.dataset.answer === 'copy') showGiven(answer, form);
     else if (answer.to) return location.assign(answer.to);
     else toast(answer.message, false, submitter?.dataset.undo && (() => undo(form, data, submitter.dataset.undo)));
     form.querySelectorAll('input[type=password]').forEach(input => (input.value = ''));

@@ -79,6 +79,7 @@ public static class ManagementApi
         routes.MapWebhooks();
         routes.MapMonitoring();
         routes.MapTestMail();
+        routes.MapInvitationBatch();
         routes.MapSite();
         routes.MapAccountEvents();
     }

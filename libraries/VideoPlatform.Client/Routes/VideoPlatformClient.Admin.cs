@@ -60,6 +60,13 @@ public sealed partial class VideoPlatformClient
             ct
         );
 
+    /// <summary>Invites up to 200 addresses.</summary>
+    public Task<IReadOnlyList<InvitationOutcome>> InviteManyAsync(
+        IReadOnlyList<string> emails,
+        string? role = null,
+        CancellationToken ct = default
+    ) => ListAsync<InvitationOutcome>(new(Post, "/api/v1/invitations/batch", new { emails, role }), "results", ct);
+
     public IAsyncEnumerable<InvitationInfo> ListInvitationsAsync(CancellationToken ct = default) =>
         PagesAsync<InvitationInfo>("/api/v1/invitations", "invitations", ct);
 

@@ -26,6 +26,7 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
             { "DELETE", "/api/v1/users/{userId}" },
             { "POST", "/api/v1/users/{userId}/reset-link" },
             { "POST", "/api/v1/invitations" },
+            { "POST", "/api/v1/invitations/batch" },
             { "GET", "/api/v1/invitations" },
             { "DELETE", "/api/v1/invitations/{invitationId}" },
             { "GET", "/api/v1/auth/options" },
