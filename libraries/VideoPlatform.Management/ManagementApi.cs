@@ -9,6 +9,7 @@ using VideoPlatform.Management.Audit;
 using VideoPlatform.Management.Authors;
 using VideoPlatform.Management.Branding;
 using VideoPlatform.Management.Captions;
+using VideoPlatform.Management.Courses;
 using VideoPlatform.Management.Downloads;
 using VideoPlatform.Management.Editing;
 using VideoPlatform.Management.Events;
@@ -45,6 +46,7 @@ public static class ManagementApi
             .AddJobs()
             .AddDownloads()
             .AddAnalytics()
+            .AddCourses()
             .AddWebhooks()
             .AddMonitoring();
     }
@@ -70,6 +72,7 @@ public static class ManagementApi
         routes.MapPlaylists();
         routes.MapShareLinks();
         routes.MapAuthors();
+        routes.MapCourses();
         routes.MapJobs();
         routes.MapModeration();
         routes.MapUsage();

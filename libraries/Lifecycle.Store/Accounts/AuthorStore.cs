@@ -18,6 +18,25 @@ public sealed class AuthorStore(LifecycleDatabase database)
             ct
         );
 
+    /// <returns>A function that gives the author of one of the accounts, as <see cref="FindAsync"/> does.</returns>
+    public async Task<Func<Guid?, Author?>> FindAllAsync(IEnumerable<Guid?> userIds, CancellationToken ct)
+    {
+        Guid[] ids = [.. userIds.OfType<Guid>().Distinct()];
+        var authors =
+            ids.Length == 0
+                ? []
+                : await database.Source.ListAsync(
+                    """
+                    select id, display_name from users
+                    where id = any($1) and display_name is not null and disabled_at is null and closed_at is null
+                    """,
+                    [ids],
+                    row => new Author(row.GetGuid(0), row.GetString(1)),
+                    ct
+                );
+        return id => authors.Find(author => author.Id == id);
+    }
+
     public async Task SetNameAsync(Guid userId, string? displayName, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);

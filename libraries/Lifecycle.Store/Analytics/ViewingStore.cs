@@ -52,6 +52,40 @@ public sealed class ViewingStore(LifecycleDatabase database)
             ct
         );
 
+    /// <summary>Sums the views of all stored days, for those of the videos that have any.</summary>
+    public async Task<Dictionary<Guid, long>> ViewsAsync(Guid[] videoIds, CancellationToken ct) =>
+        (
+            await database.Source.ListAsync(
+                "select video_id, sum(counts[1])::bigint from viewing_days where video_id = any($1) group by 1",
+                [videoIds],
+                row => KeyValuePair.Create(row.GetGuid(0), row.GetInt64(1)),
+                ct
+            )
+        ).ToDictionary();
+
+    /// <summary>Sums a period once for each video and once for each day, without start-up classes and retention.</summary>
+    public Task<List<(Guid? VideoId, DateOnly? Day, ViewingCounts Counts)>> SumAsync(
+        Guid[] videoIds,
+        DateOnly from,
+        DateOnly to,
+        CancellationToken ct
+    ) =>
+        database.Source.ListAsync(
+            """
+            select video_id, day,
+                array[sum(counts[1]), sum(counts[2]), sum(counts[3]), sum(counts[4]), sum(counts[5]), sum(counts[6])]::bigint[]
+            from viewing_days where video_id = any($1) and day between $2 and $3 group by grouping sets (video_id, day)
+            """,
+            [videoIds, from, to],
+            row =>
+            {
+                ViewingCounts counts = new();
+                row.GetFieldValue<long[]>(2).CopyTo(counts.Values, 0);
+                return (row.GetNullable<Guid?>(0), row.GetNullable<DateOnly?>(1), counts);
+            },
+            ct
+        );
+
     /// <param name="version">Null for the served one.</param>
     /// <returns>The version, and its duration in seconds while it is stored.</returns>
     public Task<(int Version, double? Seconds)> VersionAsync(Guid videoId, int? version, CancellationToken ct) =>

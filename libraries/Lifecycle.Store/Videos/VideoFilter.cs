@@ -24,6 +24,12 @@ public sealed record VideoFilter(Guid? OwnerId, string[] States, VideoOrder Orde
 {
     public SearchQuery? Search { get; init; }
 
+    /// <summary>The videos are among these. Null for any.</summary>
+    public IReadOnlyCollection<Guid>? Ids { get; init; }
+
+    /// <summary>Leaves this account's videos out of <see cref="Ids"/>.</summary>
+    public Guid? ExceptOwnerId { get; init; }
+
     /// <summary>The videos have one of them. Empty for any.</summary>
     public IReadOnlyList<Visibility> Visibilities { get; init; } = [];
 
@@ -49,6 +55,14 @@ public sealed record VideoFilter(Guid? OwnerId, string[] States, VideoOrder Orde
             Search = Search is null ? null : Search with { FileText = null },
         };
     }
+
+    /// <summary>Narrows the filter to videos that a grant or a link opens. Their file names are not searched.</summary>
+    public VideoFilter Among(IEnumerable<Guid> ids) =>
+        this with
+        {
+            Ids = [.. Ids?.Intersect(ids) ?? ids],
+            Search = Search is null ? null : Search with { FileText = null },
+        };
 
     /// <summary>Whether <c>video_words</c> decides which videos match.</summary>
     internal bool UsesWords => Search is not null || Visibilities.Count > 0 || Tags.Count > 0;

@@ -96,6 +96,11 @@ internal sealed partial class VideoListSql
     /// </summary>
     public string Page(VideoPosition? after, int most, WordLookup lookup)
     {
+        if (_filter.Ids is { } ids)
+        {
+            return AmongPage([.. ids.Distinct()], after, most);
+        }
+
         var isIndexed = lookup != WordLookup.NextVideos;
         if (_filter.IsSpoken)
         {

@@ -5,6 +5,11 @@ public sealed partial class VideoLists
 {
     public async Task<FoundVideos> ListAsync(VideoFilter filter, VideoPosition? after, int most, CancellationToken ct)
     {
+        if (filter.Ids is not null)
+        {
+            return await ListAmongAsync(filter, after, most, ct);
+        }
+
         var written = await ListWrittenAsync(filter, after, most, ct);
         if (filter.Search is not { Alternatives.Count: > 0 })
         {
@@ -45,6 +50,11 @@ public sealed partial class VideoLists
     /// <returns>The number of videos; above 1,000 an estimate.</returns>
     public async Task<long> CountAsync(VideoFilter filter, CancellationToken ct)
     {
+        if (filter.Ids is not null)
+        {
+            return (await ListAmongAsync(filter, null, 1, ct)).Total ?? 0;
+        }
+
         var hasTracks =
             filter.Search is { Alternatives.Count: > 0 }
             && await database.Source.ScalarAsync<bool>("select exists (select from spoken_words)", [], ct);

@@ -65,7 +65,7 @@ public sealed partial class VideoLists(LifecycleDatabase database)
         var owned = await ListAsync(own, after, most, ct);
         if (everyone.States.Length == 0)
         {
-            return owned;
+            return owned with { Total = owned.Total ?? await CountAsync(own, ct) };
         }
 
         var shared = await ListAsync(everyone, after, most, ct);

@@ -133,6 +133,9 @@ public sealed record VideoCriteria(
     /// <summary>Only the videos in this playlist.</summary>
     public Guid? PlaylistId { get; init; }
 
+    /// <summary>With the scope shared: editor, for only the videos that the account can edit.</summary>
+    public string? Role { get; init; }
+
     /// <summary>Whether to fill <see cref="Video.Views"/>.</summary>
     public bool? Views { get; init; }
 }

@@ -87,4 +87,5 @@ public sealed record AnalyticsBody(
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
 )]
 [JsonSerializable(typeof(AnalyticsBody))]
+[JsonSerializable(typeof(PlaylistAnalyticsBody))]
 internal sealed partial class AnalyticsJson : JsonSerializerContext;

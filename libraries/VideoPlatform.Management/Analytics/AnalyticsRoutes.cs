@@ -7,9 +7,7 @@ namespace VideoPlatform.Management.Analytics;
 /// <summary>Shows a video's owner how it is watched.</summary>
 internal static class AnalyticsRoutes
 {
-    private const int DefaultDays = 30;
-
-    private const string Figures = """
+    internal const string Figures = """
         "views":2,"embedded_views":1,"watch_seconds":99,"average_startup_ms":240,"rebuffers":1,"rebuffer_seconds":1,"rebuffer_ratio":0.01
         """;
 
@@ -19,15 +17,16 @@ internal static class AnalyticsRoutes
             .AddBodies(AnalyticsJson.Default)
             .AddPeriodicService<ViewingStore>("old viewing figures", TimeSpan.FromMinutes(10), (store, ct) => store.ForgetOldAsync(ct));
 
-    public static void MapAnalytics(this IEndpointRouteBuilder routes) =>
+    public static void MapAnalytics(this IEndpointRouteBuilder routes)
+    {
+        routes = routes.Tagged("Viewing figures", "Sums of what players report. docs/using/analytics.md describes them.");
+        routes.MapPlaylistAnalytics();
         routes
-            .Tagged("Viewing figures", "Sums of what players report. docs/using/analytics.md describes them.")
             .MapGet("/api/v1/videos/{videoId}/analytics", GetAsync)
             .RequireAuthorization()
             .AllowEditors()
             .Describe("getAnalytics", "Views, watch time, retention, start time and rebuffering")
-            .Query("from", "The first day in UTC, such as 2025-01-17. Default: a period of 30 days.")
-            .Query("to", "The last day. Default: today.")
+            .Reads(ViewingPeriod.From, ViewingPeriod.To)
             .Query<int>("version", "The version whose retention is shown. Default: the served one.")
             .Query("format", "`csv` gives one table as text/csv. Default: `json`.", ["json", "csv"])
             .Query("table", "For CSV. Default: `days`.", ["days", "retention"])
@@ -40,6 +39,7 @@ internal static class AnalyticsRoutes
                 """
             )
             .Fails(Problems.InvalidField);
+    }
 
     private static async Task<IResult> GetAsync(
         ManagedVideo managed,
@@ -54,15 +54,9 @@ internal static class AnalyticsRoutes
     )
     {
         var video = managed.Video;
-        if (
-            DayOf(to, DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime)) is not { } last
-            || DayOf(from, DateOnly.FromDayNumber(Math.Max(0, last.DayNumber - DefaultDays + 1))) is not { } first
-            || last.DayNumber - first.DayNumber is < 0 or >= ViewingStore.KeptDays
-        )
+        if (ViewingPeriod.Read(from, to, time) is not var (first, last))
         {
-            return Problems.InvalidField.ToResult(
-                $"from and to must be dates such as 2025-01-17, for a period of 1 to {ViewingStore.KeptDays} days."
-            );
+            return ViewingPeriod.Refusal();
         }
 
         if (version < 1 || format is not (null or "" or "json" or "csv") || table is not (null or "" or "days" or "retention"))
@@ -80,12 +74,7 @@ internal static class AnalyticsRoutes
         var (csv, ending) =
             table == "retention"
                 ? (AnalyticsCsv.Retention(figures.Retention, video.Title), " retention.csv")
-                : (AnalyticsCsv.Days(figures, video.Title), " views.csv");
+                : (AnalyticsCsv.Days(figures.Days, video.Title), " views.csv");
         return TypedResults.File(csv, "text/csv; charset=utf-8", DownloadNames.Of(video.Title, ending));
     }
-
-    private static DateOnly? DayOf(string? text, DateOnly otherwise) =>
-        string.IsNullOrEmpty(text) ? otherwise
-        : DateOnly.TryParseExact(text, "O", out var day) ? day
-        : null;
 }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Courses;
 using Lifecycle.Store.Playlists;
 using VideoPlatform.Management.Playlists;
 using VideoPlatform.Management.Requests;
@@ -60,7 +61,7 @@ internal static partial class AuthorRoutes
             .MapGet("/api/v1/public/authors/{userId}", GetAsync)
             .AllowAnonymous()
             .Describe("getAuthor", "The public playlists and videos of an account that has a display name")
-            .Note("With a login's token, also the internal ones.")
+            .Note("With a login's token, also the internal ones and those that grants open.")
             .Reads(Parameters.Paging)
             .Returns<AuthorBody>(200, "The author, and a page of videos.")
             .WithExample(
@@ -99,6 +100,7 @@ internal static partial class AuthorRoutes
         HttpRequest request,
         AuthorStore authors,
         PlaylistStore playlists,
+        CourseLists courses,
         VideoLists videos,
         ListTokens tokens,
         CancellationToken ct
@@ -115,18 +117,29 @@ internal static partial class AuthorRoutes
         }
 
         var visitor = Caller.VisitorOf(caller);
-        var listed = new VideoFilter(null, VideoLifecycle.VisibleNames, page.Order).FindableBy(visitor);
-        var (shown, next) = page.Cut((await videos.ListAsync(listed with { OwnerId = id }, page.After, page.Asked, ct)).Videos);
-        var lists = after is null ? await playlists.ListAsync(id, visitor.Findable(), null, MaxPlaylists, ct) : [];
+        VideoFilter all = new(id, VideoLifecycle.VisibleNames, page.Order);
+        var listed = await videos.ListAsync(all.FindableBy(visitor) with { OwnerId = id }, page.After, page.Asked, ct);
+        var granted = all.Among((await videos.GrantedAsync(visitor, ct)).Keys);
+        var (shown, next) = page.Cut((await videos.AddGrantedAsync(listed, granted, visitor, page.After, page.Asked, ct)).Videos);
         AuthorBody body = new(
             id,
             author.DisplayName,
-            lists.ConvertAll(playlist => new PlaylistSummary(playlist.Id, playlist.Title)),
+            after is null ? await PlaylistsAsync(id, visitor, playlists, courses, ct) : [],
             PublicPlaylistRoutes.Watchable(shown, await tokens.SignAsync(visitor, shown, ct), request),
             next
         );
         request.HttpContext.Response.Headers.CacheControl = "private, no-store";
         return PlainJson.Answer(body, AuthorJson.Default.AuthorBody);
+    }
+
+    /// <summary>Authors see their own page as others do, without their private playlists.</summary>
+    private static async Task<PlaylistSummary[]> PlaylistsAsync(Guid authorId, Principal visitor, PlaylistStore playlists, CourseLists courses, CancellationToken ct)
+    {
+        var listed = await playlists.ListAsync(authorId, visitor.Findable(), null, MaxPlaylists, ct);
+        var (mine, _) = await courses.ListAsync(visitor, new(CourseScope.Mine, OwnerId: authorId), null, MaxPlaylists, ct);
+        var granted = mine.Where(each => each.Role is not null).Select(each => new PlaylistSummary(Guid.Parse(each.Id), each.Title));
+        var both = granted.Union(listed.Select(each => new PlaylistSummary(each.Id, each.Title)));
+        return [.. both.OrderByDescending(each => each.Id).Take(MaxPlaylists)];
     }
 
     [GeneratedRegex(@"\S@\S+\.\S", RegexOptions.None, 1000)]

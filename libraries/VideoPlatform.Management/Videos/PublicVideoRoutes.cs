@@ -35,7 +35,7 @@ public sealed record PublicVideoBody(
     /// <summary>When the video first appeared, if that was elsewhere.</summary>
     public DateTimeOffset? OriginalDate { get; init; }
 
-    /// <summary>Absent in lists, and unless the owner has a display name.</summary>
+    /// <summary>Absent unless the owner has a display name, and in playlists and an API key's lists.</summary>
     public Author? Author { get; init; }
 
     /// <summary>In order; `start` is in seconds. Absent in lists.</summary>
@@ -133,6 +133,7 @@ internal static class PublicVideoRoutes
         Caller? caller,
         VideoLists videos,
         SpokenMoments spoken,
+        AuthorStore authors,
         ListTokens tokens,
         string? q,
         string[]? tag,
@@ -154,6 +155,7 @@ internal static class PublicVideoRoutes
 
         var visitor = Caller.VisitorOf(caller);
         var (shown, next) = page.Cut((await videos.ListAsync(filter.FindableBy(visitor), page.After, page.Asked, ct)).Videos);
+        var authorOf = await authors.FindAllAsync(caller is { LoginId: null } ? [] : shown.Select(video => video.OwnerId), ct);
         var momentsOf = await MomentBody.FindAsync(spoken, shown, filter.Search, request, ct);
         var queries = await tokens.SignAsync(visitor, shown, ct);
         if (visitor.IsSignedIn)
@@ -167,7 +169,8 @@ internal static class PublicVideoRoutes
                     .. shown.Select(video =>
                         PublicVideoBody.Of(VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, ""))) with
                         {
-                            Moments = momentsOf(video.Id),
+                            Author = authorOf(video.OwnerId),
+Moments = momentsOf(video.Id),
                         }
                     ),
                 ],

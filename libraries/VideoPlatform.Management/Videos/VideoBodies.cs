@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Moderation;
 using VideoPlatform.Media;
@@ -95,6 +96,12 @@ public sealed record VideoBody(
     /// Only in the results of a search: plain text that matches, with U+0002 before and U+0003 after each word that was found.
     /// </summary>
     public string? Highlight { get; init; }
+
+    /// <summary>Of the last two years. Only in a list with `views=true`.</summary>
+    public long? Views { get; init; }
+
+    /// <summary>Only in the scopes `shared` and `findable`, if the owner has a display name.</summary>
+    public Author? Author { get; init; }
 
     /// <summary>Present once the video is ready, if it has any.</summary>
     public IReadOnlyList<CaptionLink>? Captions { get; init; }

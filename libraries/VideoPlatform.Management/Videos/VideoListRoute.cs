@@ -1,7 +1,4 @@
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Moderation;
-using Lifecycle.Store.Transcripts;
-using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Videos;
@@ -24,9 +21,6 @@ internal static class VideoListRoute
         typeof(string[])
     );
 
-    private const string Own = "own",
-        OwnAndPublic = "own_and_public";
-
     public static void MapVideoList(this RouteGroupBuilder videos) =>
         videos
             .MapGet("/", ListAsync)
@@ -37,10 +31,16 @@ internal static class VideoListRoute
             .Query("owner", "For admins: only the videos of the account with this id or email address.")
             .Query(
                 "scope",
-                "Default: `own`, and all videos for an admin. A user's search with a login token defaults to `own_and_public`, "
-                    + "unless it has `status`, `visibility` or `sort=-updated_at`.",
-                [Own, OwnAndPublic]
+                "Default: `own`, and all videos for an admin. A user's search with a login token defaults to `findable`, "
+                    + "unless it has `status`, `visibility` or `sort=-updated_at`. "
+ + "`shared` has the videos that grants open, and `findable` adds them to `own_and_public`.",
+                [VideoListQuery.Own, VideoListQuery.OwnAndPublic, VideoListQuery.Shared, VideoListQuery.Findable]
             )
+            .Query("role", "With `scope=shared`: only videos that the account can edit.", ["editor"])
+            .Query("through", "With `scope=shared`: only videos with a grant of their own, or only the others.", ["video", "course"])
+            .Query("playlist_id", "Only videos in this playlist.")
+            .Query("video_ids", "Only these videos: up to 100 ids, separated by commas.")
+            .Query<bool>("views", "Adds `views` to the videos that the account can edit.")
             .Query(
                 "status",
                 "Only videos with this status. `deleted` lists those that can be restored, `taken_down` those that an admin removed. "
@@ -58,24 +58,19 @@ internal static class VideoListRoute
             )
             .Query("after", "The `next` of the previous page, with the same `sort`. Default: the first page.")
             .Reads(Parameters.Limit)
-            .Returns<VideosBody>(200, "A page of videos.", $$"""{"videos":[{{VideoExamples.Video}}],{{Example.Next}},"total":21}""");
+            .Returns<VideosBody>(200, "A page of videos.", $$"""{"videos":[{{VideoExamples.Video}}],{{Example.Next}},"total":21}""")
+.Fails(Problems.UnknownPlaylist);
 
     private static async Task<IResult> ListAsync(
         HttpRequest request,
         Caller caller,
-        VideoLists videos,
-        SpokenMoments spoken,
+        [AsParameters] VideoListQuery query,
+        [AsParameters] VideoScopes scopes,
+        [AsParameters] VideoListBodies bodies,
         VideoStore store,
-        ListTokens tokens,
         AccountNames names,
         string? owner,
-        string? q,
-        string? scope,
-        string? status,
-        string? visibility,
-        string[]? tag,
-        [FromQuery(Name = "created_after")] string? createdAfter,
-        [FromQuery(Name = "created_before")] string? createdBefore,
+        bool? views,
         string? sort,
         string? after,
         int? limit,
@@ -88,14 +83,14 @@ internal static class VideoListRoute
         }
 
         var ownerId = caller.IsAdmin ? await names.ResolveAsync(owner, ct) : caller.UserId;
-        if (status is DeletionRoutes.Deleted or DeletionRoutes.TakenDown)
+        if (query.Status is DeletionRoutes.Deleted or DeletionRoutes.TakenDown)
         {
             foreach (var name in request.Query.Keys.Except(["status", "owner", "after", "limit"]))
             {
                 request.HttpContext.Response.ReportIgnored(name);
             }
 
-            return await DeletionRoutes.ListAsync(request, caller, store, names, ownerId, status, after, limit, ct);
+            return await DeletionRoutes.ListAsync(request, caller, store, names, ownerId, query.Status, after, limit, ct);
         }
 
         if (ListPage.Read(after, limit, sort, out var page) is { } refusal)
@@ -103,72 +98,14 @@ internal static class VideoListRoute
             return refusal;
         }
 
-        string[] states =
-        [
-            .. VideoLifecycle.VisibleNames.Where(name =>
-                string.IsNullOrEmpty(status) || VideoLifecycle.StatusOf(VideoLifecycle.Table.Parse(name)) == status
-            ),
-        ];
-        if (states.Length == 0)
-        {
-            return Problems.InvalidField.ToResult("status must be pending, processing, ready, failed or deleted.");
-        }
-
-        if (scope is not (null or "" or Own or OwnAndPublic) || (scope == OwnAndPublic && page.Order == VideoOrder.Updated))
-        {
-            return Problems.InvalidField.ToResult("scope must be own or own_and_public. Only own videos can be sorted by -updated_at.");
-        }
-
-        VideoFilter filter = new(string.IsNullOrEmpty(scope) ? ownerId : ownerId ?? caller.UserId, states, page.Order);
-        if (VideoSearch.Read(filter, q, visibility, tag, createdAfter, createdBefore, out filter) is { } invalid)
+        if (query.Read(string.IsNullOrEmpty(query.Scope) ? ownerId : ownerId ?? caller.UserId, page.Order, out var filter) is { } invalid)
         {
             return invalid;
         }
 
-        // A program with an API key, or with a filter that only owners have, expects videos that it can manage.
-        var hasPublic = string.IsNullOrEmpty(scope)
-            ? caller is { IsAdmin: false, LoginId: not null }
-                && string.IsNullOrEmpty(status)
-                && filter is { Search: not null, Visibilities: [], Order: not VideoOrder.Updated }
-            : scope == OwnAndPublic;
-        var found = await (
-            hasPublic
-                ? videos.ListWithPublicAsync(filter, Caller.PrincipalOf(caller), page.After, page.Asked, ct)
-                : videos.ListAsync(filter, page.After, page.Asked, ct)
-        );
-        var (shown, next) = page.Cut(found.Videos);
-        var ownerOf = await names.ReadAsync(caller.IsAdmin ? shown.Select(video => video.OwnerId) : [], ct);
-        var momentsOf = await MomentBody.FindAsync(spoken, shown, filter.Search, request, ct);
-        var queries = await tokens.SignAsync(Caller.PrincipalOf(caller), shown, ct);
         request.HttpContext.Response.Headers.CacheControl = "no-store"; // because of the tokens
-        return PlainJson.Answer(
-            new VideosBody(
-                [
-                    .. shown.Select(video =>
-                        (
-                            hasPublic && video.OwnerId != caller.UserId
-                                ? PublicVideoBody
-                                    .Of(VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, "")))
-                                    .ToListed(video.Fields.Visibility)
-                                : VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, ""))
-                        ) with
-                        {
-                            Owner = ownerOf(video.OwnerId),
-                            Moments = momentsOf(video.Id),
-                            Highlight = filter.Search is { } search ? Highlighting.Of(video, search) : null,
-                        }
-                    ),
-                ],
-                next
-            )
-            {
-                // A single page has all videos, unless it has the best of many.
-                Total =
-                    page is { After: null, Order: not VideoOrder.Relevance } && next is null
-                        ? shown.Count
-                        : found.Total ?? await videos.CountAsync(filter, ct),
-            },
-            VideoJson.Default.VideosBody
-        );
+        return await scopes.ListAsync(query, filter, page, ct) is { } found
+            ? PlainJson.Answer(await bodies.OfAsync(found, filter.Search, views == true, ct), VideoJson.Default.VideosBody)
+            : Problems.UnknownPlaylist.ToResult();
     }
 }

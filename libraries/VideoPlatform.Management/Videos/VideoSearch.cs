@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Descriptions;
 
 namespace VideoPlatform.Management.Videos;
@@ -61,6 +62,13 @@ internal static partial class VideoSearch
             CreatedBefore = before,
         };
         return null;
+    }
+
+    /// <summary>Reads a search that has no other filters. The best match comes first.</summary>
+    public static ProblemResult? Read(string? q, out VideoFilter filter)
+    {
+        VideoFilter all = new(null, VideoLifecycle.VisibleNames, string.IsNullOrWhiteSpace(q) ? VideoOrder.Newest : VideoOrder.Relevance);
+        return Read(all, q, null, null, null, null, out filter);
     }
 
     internal static bool TryTime(string? text, out DateTimeOffset? time)

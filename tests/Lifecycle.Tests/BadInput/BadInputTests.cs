@@ -141,6 +141,8 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
             { "GET", "/api/v1/videos/{videoId}/download" },
             { "HEAD", "/api/v1/videos/{videoId}/download" },
             { "GET", "/api/v1/videos/{videoId}/analytics" },
+            { "GET", "/api/v1/playlists/{playlistId}/analytics" },
+            { "GET", "/api/v1/courses" },
             { "POST", "/api/v1/webhooks" },
             { "GET", "/api/v1/webhooks" },
             { "GET", "/api/v1/webhooks/{webhookId}" },

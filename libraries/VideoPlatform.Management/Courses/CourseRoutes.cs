@@ -1,0 +1,101 @@
+using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Courses;
+using VideoPlatform.Management.Videos;
+
+namespace VideoPlatform.Management.Courses;
+
+/// <param name="Kind">playlist or channel.</param>
+/// <param name="Url">The page on which it is watched.</param>
+/// <param name="Author">Absent unless the owner has a display name.</param>
+/// <param name="Role">viewer or editor, if a grant gives the caller access.</param>
+public sealed record CourseBody(string Id, string Kind, string Title, string Url, Author? Author, string? Role);
+
+/// <param name="Courses">A page of playlists, newest first. The first page also has the newest 100 granted channels.</param>
+/// <param name="Next">The value of `after` for the next page; absent on the last page.</param>
+public sealed record CoursesBody(IReadOnlyList<CourseBody> Courses, string? Next);
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
+[JsonSerializable(typeof(CoursesBody))]
+internal sealed partial class CourseJson : JsonSerializerContext;
+
+/// <summary><c>/api/v1/courses</c>: the playlists and channels that a viewer can find.</summary>
+internal static class CourseRoutes
+{
+    public static IServiceCollection AddCourses(this IServiceCollection services) =>
+        services
+            .AddSingleton<CourseLists>()
+            .AddSingleton<CourseIndex>()
+            .AddBodies(CourseJson.Default)
+            .AddPeriodicService<CourseIndex>("index of course titles", TimeSpan.FromMinutes(1), (index, ct) => index.FillAsync(ct));
+
+    public static void MapCourses(this IEndpointRouteBuilder routes) =>
+        routes
+            .Tagged("Courses", "The playlists and channels that a viewer can find.")
+            .MapGet("/api/v1/courses", ListAsync)
+            .AllowAnonymous()
+            .Describe("listCourses", "List own, granted and public playlists, and granted channels")
+            .Note("With a login's token, also internal playlists. An empty playlist is listed only for its owner and through a grant.")
+            .Query("q", "Words in the title, as in a search for videos.")
+            .Query("scope", "`mine` is what the account owns or has a grant for. Default: both.", ["mine", "others"])
+            .Reads(Parameters.Paging)
+            .Returns<CoursesBody>(200, "A page of courses.")
+            .WithExample(
+                $$"""
+                {"courses":[{"id":"{{Example.Entry}}","kind":"playlist","title":"Biology 101","role":"viewer",
+                             "url":"http://localhost:8080/playlists/{{Example.Entry}}"}]}
+                """
+            );
+
+    private static async Task<IResult> ListAsync(
+        string? q,
+        string? scope,
+        string? after,
+        int? limit,
+        Caller? caller,
+        HttpRequest request,
+        CourseLists courses,
+        AuthorStore authors,
+        CancellationToken ct
+    )
+    {
+        var invalid = VideoSearch.Read(q, out var words);
+        if ((Page.Read(after, limit, out var page) ?? invalid) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (ScopeOf(scope) is not { } known)
+        {
+            return Problems.InvalidField.ToResult("scope must be mine or others.");
+        }
+
+        var (playlists, channels) = await courses.ListAsync(Caller.PrincipalOf(caller), new(known, words.Search), page.Below, page.Asked, ct);
+        var (shown, next) = page.Cut(playlists, playlist => Guid.Parse(playlist.Id));
+        var authorOf = await authors.FindAllAsync(shown.Concat(channels).Select(course => (Guid?)course.OwnerId), ct);
+        request.HttpContext.Response.Headers.CacheControl = "private, no-store";
+        CoursesBody body = new([.. BodiesOf(channels, "channel", "live"), .. BodiesOf(shown, "playlist", "playlists")], next);
+        return PlainJson.Answer(body, CourseJson.Default.CoursesBody);
+
+        IEnumerable<CourseBody> BodiesOf(IEnumerable<ListedCourse> listed, string kind, string path) =>
+            listed.Select(course => new CourseBody(
+                course.Id,
+                kind,
+                course.Title,
+                $"{VideoAddresses.OriginOf(request)}/{path}/{course.Id}",
+                authorOf(course.OwnerId),
+                course.Role?.ToString().ToLowerInvariant()
+            ));
+    }
+
+    private static CourseScope? ScopeOf(string? name) =>
+        name switch
+        {
+            null or "" => CourseScope.All,
+            "mine" => CourseScope.Mine,
+            "others" => CourseScope.Others,
+            _ => null,
+        };
+}
