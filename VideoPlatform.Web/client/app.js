@@ -163,5 +163,6 @@ if (document.querySelector('[data-zone]')) import('./studio/zone.ts');
 if (document.querySelector('[data-live-status]')) import('./audience.ts');
 if (document.querySelector('[data-link]')) import('./link.ts');
 if (document.querySelector('[data-shared]')) import('./shared.ts');
+if (document.querySelector('[data-unfinished]')) import('./unfinished.ts');
 preparePlaylists();
 document.querySelectorAll('.toast:not(.bad)').forEach(element => setTimeout(() => element.remove(), 6000));

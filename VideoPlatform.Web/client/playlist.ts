@@ -1,7 +1,7 @@
-import { keptAt } from './kept.js';
+import { positionOf } from './positions.ts';
 import { t } from './texts.js';
 
-const watchedAt = (entry: HTMLElement): number => keptAt(`watch:${entry.dataset.entry}`)?.on ?? 0;
+const watchedAt = (entry: HTMLElement): number => positionOf(entry.dataset.entry)?.on ?? 0;
 
 /** Scrolls a playlist to its current video, and offers to continue the one that the viewer left last. */
 export function preparePlaylists(): void {

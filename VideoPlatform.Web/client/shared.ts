@@ -16,7 +16,7 @@ let credential: string = given === secret ? (keptAt(storageKey) ?? secret) : giv
 async function open(retryMilliseconds = 1000): Promise<void> {
   pageHeaders.set('X-Share-Link', credential);
   const page = await pageAt(location.href).catch(() => undefined);
-  const content = page?.querySelector('[data-shared]');
+  const content = page?.querySelector<HTMLElement>('[data-shared]');
   if (!page || !content) {
     say(t('The server is not responding. Trying again…'));
     setTimeout(() => open(Math.min(retryMilliseconds * 2, 15_000)), retryMilliseconds * (1 + Math.random()));
@@ -26,6 +26,7 @@ async function open(retryMilliseconds = 1000): Promise<void> {
   for (const unused of content.querySelectorAll('noscript')) unused.remove();
   root.replaceChildren(...content.childNodes);
   for (const link of ownLinks()) link.hash = secret;
+  if (content.dataset.search) searchHere(content.dataset.search);
   readable(root);
   preparePlaylists();
   watchVideos();
@@ -37,6 +38,14 @@ async function open(retryMilliseconds = 1000): Promise<void> {
 
 const ownLinks = () =>
   [...root.querySelectorAll('a')].filter(link => link.origin === location.origin && link.pathname === location.pathname);
+
+/** Points the site's search box, like the course's own, at the course. A form keeps the fragment of its action. */
+function searchHere(label: string): void {
+  for (const field of document.querySelectorAll<HTMLInputElement>('form[role=search] [name=q]')) {
+    field.form?.setAttribute('action', `${location.pathname}#${keptAt(storageKey) === credential ? secret : credential}`);
+    Object.assign(field, { placeholder: label, ariaLabel: label, maxLength: 200 });
+  }
+}
 
 function say(text: string): void {
   const box = root.querySelector('[role=alert], [role=status]') as HTMLElement;

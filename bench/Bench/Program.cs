@@ -22,6 +22,7 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["status"] = StatusBench.RunAsync,
     ["search"] = SearchBench.RunAsync,
     ["transcripts"] = TranscriptsBench.RunAsync,
+    ["members"] = MembersBench.RunAsync,
     ["start"] = PlatformStartBench.RunAsync,
     ["nodes"] = NodesBench.RunAsync,
     ["commits"] = CommitsBench.RunAsync,

@@ -18,7 +18,7 @@ public sealed class PageStateTests(Site site) : IClassFixture<Site>
         await AssertShowsAsync("/", "New videos", $"/watch/{Id}", "?after=n");
         await AssertShowsAsync("/?q=sea", "Results for", "<mark>sea</mark>", "?q=sea&after=n");
 
-        Assert.Contains("/api/v1/videos?q=sea&limit=24&scope=own_and_public&sort=relevance", site.Addresses);
+        Assert.Contains("/api/v1/videos?q=sea&limit=24&scope=findable&sort=relevance", site.Addresses);
         await AssertShowsAsync("/library", "class=\"search\" action=\"/\"");
 
         site.Answer("/api/v1/videos", 200, """{"videos":[]}""");

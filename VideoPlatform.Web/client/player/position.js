@@ -1,20 +1,21 @@
 import { keep, keptAt } from '../kept.js';
+import { canResume, ownKey } from '../positions.ts';
 import { linkedMoment } from './moments.ts';
 import { canSeek } from './webkit.ts';
 
 const days = 90;
-const margin = 10; // seconds from the beginning and from the end in which a video starts from its beginning
 
 /** Remembers where the visitor was in a video, and starts there unless the page's address names a moment. */
-export function position(video, key, onResumed) {
+export function position(video, name, onResumed) {
   forget();
+  const key = ownKey(name);
   const kept = keptAt(key);
   video.addEventListener(
     canSeek,
     () => {
       const linked = linkedMoment();
       if (linked < video.duration) video.currentTime = linked;
-      else if (kept?.at > margin && kept.at < video.duration - margin) {
+      else if (canResume(kept, video.duration)) {
         video.currentTime = kept.at;
         onResumed();
       }
@@ -25,7 +26,7 @@ export function position(video, key, onResumed) {
   const save = () => {
     if (!video.currentTime || video.ended) return; // 0 also while a source is loading
     last = video.currentTime;
-    keep(key, { at: last, on: Date.now() });
+    keep(key, { at: last, on: Date.now(), list: new URLSearchParams(location.search).get('list') ?? kept?.list });
   };
   video.addEventListener('timeupdate', () => Math.abs(video.currentTime - last) >= 5 && save());
   video.addEventListener('pause', save);

@@ -166,7 +166,7 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
         await Page.Keyboard.PressAsync("l");
         await Page.Keyboard.PressAsync("l");
         await _visitor.VideoAsync("video.currentTime >= 20 && !video.seeking");
-        await Page.WaitForFunctionAsync("key => JSON.parse(localStorage.getItem(key))?.at >= 20", $"watch:{_video}");
+        await Page.WaitForFunctionAsync("key => JSON.parse(localStorage.getItem(key + document.body.dataset.account))?.at >= 20", $"watch:{_video}:");
         await Page.ReloadAsync();
         await _visitor.VideoAsync("video.currentTime >= 20");
     }
