@@ -2,6 +2,7 @@
 import type Hls from 'hls.js';
 import { keep } from './kept.js';
 import { refresh } from './parts.js';
+import { ownKey } from './positions.ts';
 import { t } from './texts.js';
 
 interface Status {
@@ -40,7 +41,7 @@ async function poll(): Promise<void> {
   // A viewer who is behind sees the end.
   if (isSameStream && (status.state === 'recorded' || !isSameSource) && isPlaying && video.readyState > 2) return;
   if (isSameStream && video?.currentTime && !video.closest('[data-live]')) {
-    keep(`watch:${status.manifest?.split('/')[2]}`, { at: video.currentTime, on: Date.now() }); // the recording continues the replay
+    keep(ownKey(`watch:${status.manifest?.split('/')[2]}`), { at: video.currentTime, on: Date.now() }); // the recording resumes there
   }
   if (await refresh()) announced = announcement;
   if (video?.isConnected) return;

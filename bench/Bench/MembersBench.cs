@@ -40,7 +40,13 @@ internal static class MembersBench
         return worst;
     }
 
-    private static async Task<(double Owner, double Member)> MeasureAsync(HttpClient http, string page, Account[] accounts, int rounds, CancellationToken ct)
+    private static async Task<(double Owner, double Member)> MeasureAsync(
+        HttpClient http,
+        string page,
+        Account[] accounts,
+        int rounds,
+        CancellationToken ct
+    )
     {
         var delays = Array.ConvertAll(accounts, _ => new List<double>());
         foreach (var (side, account) in Session.Rounds(rounds).SelectMany(round => Session.InTurn(round, accounts.Index())))
@@ -65,29 +71,29 @@ internal static class MembersBench
     /// </summary>
     private static string Filling(Guid owner, Guid member, int groups) =>
         $$"""
-        set session_replication_role = replica;
-        create function pg_temp.id(n int) returns uuid language sql stable as 'select lpad(to_hex(n + 1), 32, ''0'')::uuid';
-        create temporary table lectures as
-        select n, pg_temp.id(n) as id, pg_temp.id(c) as course, case when c < 10 then '{{owner}}' else pg_temp.id(c) end as owner,
-            case when c between 100 and 199 then 'public' else 'private' end as privacy,
-            case when c < 20 then 'biology' else 'history' end as subject
-        from generate_series(0, {{groups}} * 20 - 1) n, mod(n, {{groups}}) c;
-        insert into users (id, email, password_hash, role, display_name)
-        select id, n || '@example.com', '', 'user', 'Name ' || n from lectures;
-        insert into groups (id, name) select id, 'Class ' || n from lectures where id = course;
-        insert into group_members (group_id, user_id, role) select course, id, 'member' from lectures
-        union all select pg_temp.id(n), '{{member}}', 'member' from generate_series(10, 19) n;
-        insert into videos (id, state, file_name, source_bytes, owner_id, privacy, title)
-        select id, 'READY', 'a.mp4', 1000, owner, privacy, subject || case when privacy = 'public' then ' talk'
-            when n / {{groups}} = 7 then ' lecture seven' else ' lecture' end from lectures;
-        insert into video_order select id, owner_id, title, updated_at from videos;
-        insert into video_words
-        select id, owner_id, setweight(to_tsvector('simple', title), 'A') || array_to_tsvector(array['+' || privacy]) from videos;
-        delete from unindexed_videos;
-        insert into playlists (id, owner_id, title, indexed_title, words, video_ids)
-        select course, owner, subject, subject, to_tsvector('simple', subject), array_agg(id) from lectures group by course, owner, subject;
-        insert into playlist_entries (playlist_id, video_id) select course, id from lectures;
-        insert into grants (id, group_id, playlist_id, role) select gen_random_uuid(), id, id, 'viewer' from groups;
-        insert into grants (id, group_id, video_id, role) select gen_random_uuid(), id, id, 'viewer' from groups;
-        """;
+            set session_replication_role = replica;
+            create function pg_temp.id(n int) returns uuid language sql stable as 'select lpad(to_hex(n + 1), 32, ''0'')::uuid';
+            create temporary table lectures as
+            select n, pg_temp.id(n) as id, pg_temp.id(c) as course, case when c < 10 then '{{owner}}' else pg_temp.id(c) end as owner,
+                case when c between 100 and 199 then 'public' else 'private' end as privacy,
+                case when c < 20 then 'biology' else 'history' end as subject
+            from generate_series(0, {{groups}} * 20 - 1) n, mod(n, {{groups}}) c;
+            insert into users (id, email, password_hash, role, display_name)
+            select id, n || '@example.com', '', 'user', 'Name ' || n from lectures;
+            insert into groups (id, name) select id, 'Class ' || n from lectures where id = course;
+            insert into group_members (group_id, user_id, role) select course, id, 'member' from lectures
+            union all select pg_temp.id(n), '{{member}}', 'member' from generate_series(10, 19) n;
+            insert into videos (id, state, file_name, source_bytes, owner_id, privacy, title)
+            select id, 'READY', 'a.mp4', 1000, owner, privacy, subject || case when privacy = 'public' then ' talk'
+                when n / {{groups}} = 7 then ' lecture seven' else ' lecture' end from lectures;
+            insert into video_order select id, owner_id, title, updated_at from videos;
+            insert into video_words
+            select id, owner_id, setweight(to_tsvector('simple', title), 'A') || array_to_tsvector(array['+' || privacy]) from videos;
+            delete from unindexed_videos;
+            insert into playlists (id, owner_id, title, indexed_title, words, video_ids)
+            select course, owner, subject, subject, to_tsvector('simple', subject), array_agg(id) from lectures group by course, owner, subject;
+            insert into playlist_entries (playlist_id, video_id) select course, id from lectures;
+            insert into grants (id, group_id, playlist_id, role) select gen_random_uuid(), id, id, 'viewer' from groups;
+            insert into grants (id, group_id, video_id, role) select gen_random_uuid(), id, id, 'viewer' from groups;
+            """;
 }

@@ -7,6 +7,10 @@ public sealed partial class VideoPlatformClient
     public IAsyncEnumerable<CourseInfo> ListCoursesAsync(string? q = null, string? scope = null, CancellationToken ct = default) =>
         PagesAsync<CourseInfo>(WithQuery("/api/v1/courses", new { q, scope }), "courses", ct);
 
-    public Task<PlaylistAnalyticsInfo> GetPlaylistAnalyticsAsync(Guid playlistId, DateOnly? from = null, DateOnly? to = null, CancellationToken ct = default) =>
-        SendAsync<PlaylistAnalyticsInfo>(new(Get, WithQuery($"/api/v1/playlists/{playlistId}/analytics", new { from, to })), ct);
+    public Task<PlaylistAnalyticsInfo> GetPlaylistAnalyticsAsync(
+        Guid playlistId,
+        DateOnly? from = null,
+        DateOnly? to = null,
+        CancellationToken ct = default
+    ) => SendAsync<PlaylistAnalyticsInfo>(new(Get, WithQuery($"/api/v1/playlists/{playlistId}/analytics", new { from, to })), ct);
 }

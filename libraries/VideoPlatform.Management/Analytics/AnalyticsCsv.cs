@@ -17,7 +17,9 @@ internal static partial class AnalyticsCsv
     public static byte[] Retention(RetentionCurve curve, string title) =>
         Write(
             "version,percent,seconds,views",
-            curve.Parts.Select((views, part) => Row($"{curve.Version},{part},{curve.Duration * part / curve.Parts.Count:0.###},{views}", title))
+            curve.Parts.Select(
+                (views, part) => Row($"{curve.Version},{part},{curve.Duration * part / curve.Parts.Count:0.###},{views}", title)
+            )
         );
 
     private static string CellsOf(ViewingFigures sum) =>
@@ -25,7 +27,8 @@ internal static partial class AnalyticsCsv
 
     private static string Row(string cells, string title) => $"{cells},\"{FormulaStart().Replace(title, "'").Replace("\"", "\"\"")}\"\r\n";
 
-    private static byte[] Write(string head, IEnumerable<string> rows) => Encoding.UTF8.GetBytes($"\uFEFF{head},title\r\n{string.Concat(rows)}");
+    private static byte[] Write(string head, IEnumerable<string> rows) =>
+        Encoding.UTF8.GetBytes($"\uFEFF{head},title\r\n{string.Concat(rows)}");
 
     /// <summary>Where a spreadsheet would begin a formula. In many locales it splits cells at semicolons, despite the quotes.</summary>
     [GeneratedRegex("""(?<=^|[;\t\r\n])(?=[\s"\p{Cf}]*[-=+@\uff0d\uff1d\uff0b\uff20])""", RegexOptions.None, 1000)]

@@ -1,7 +1,6 @@
 using Lifecycle.Store.Analytics;
-using Lifecycle.Store.Playback;
-using Lifecycle.Store.Playlists;
 using VideoPlatform.Management.Downloads;
+using VideoPlatform.Management.Playlists;
 
 namespace VideoPlatform.Management.Analytics;
 
@@ -38,7 +37,7 @@ internal static class PlaylistAnalyticsRoute
                  "videos":[{"video_id":"{{Example.Video}}","title":"Cells","total":{ {{AnalyticsRoutes.Figures}} } }]}
                 """
             )
-            .Fails(Problems.InvalidField, Problems.Forbidden);
+            .Fails(Problems.InvalidField);
 
     private static async Task<IResult> GetAsync(
         string playlistId,
@@ -46,23 +45,16 @@ internal static class PlaylistAnalyticsRoute
         string? to,
         string? format,
         string? table,
-        Caller caller,
-        PlaylistStore playlists,
-        GrantedRoles grants,
+        [AsParameters] OwnPlaylists playlists,
         ViewingStore viewing,
         TimeProvider time,
         CancellationToken ct
     )
     {
-        if (!Guid.TryParseExact(playlistId, "D", out var id) || await playlists.FindAsync(id, ct) is not { } playlist)
+        var (playlist, caller, refusal) = await playlists.RequireAsync(playlistId, AccessAction.Edit, ct);
+        if (playlist is null)
         {
-            return Problems.UnknownPlaylist.ToResult();
-        }
-
-        var principal = await grants.ForPlaylistAsync(Caller.PrincipalOf(caller), playlist.Resource, ct);
-        if (!principal.May(AccessAction.Edit, playlist.Resource))
-        {
-            return (principal.Role is null ? Problems.UnknownPlaylist : Problems.Forbidden).ToResult();
+            return refusal!;
         }
 
         if (ViewingPeriod.Read(from, to, time) is not var (first, last))
@@ -76,11 +68,10 @@ internal static class PlaylistAnalyticsRoute
         }
 
         // A playlist's grant does not cover a recording that its channel keeps private.
-        var roles = await grants.OfVideosAsync(principal, [.. playlist.VisibleIds], ct);
-        var videos = (await playlists.VideosAsync(playlist, ct)).FindAll(video =>
-            (principal with { Role = roles.GetValueOrDefault(video.Id) }).May(AccessAction.Edit, video.Resource)
-        );
-        var figures = await ReadAsync(viewing, id, videos, first, last, ct);
+        var all = await playlists.Store.VideosAsync(playlist, ct);
+        var callerOf = await playlists.Roles.ForVideosAsync(caller, all.Select(video => video.Resource), ct);
+        var videos = all.FindAll(video => callerOf(video.Resource).May(AccessAction.Edit, video.Resource));
+        var figures = await ReadAsync(viewing, playlist.Id, videos, first, last, ct);
         if (format != "csv")
         {
             return PlainJson.Answer(figures, AnalyticsJson.Default.PlaylistAnalyticsBody);

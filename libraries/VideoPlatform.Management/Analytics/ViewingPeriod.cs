@@ -7,7 +7,11 @@ internal static class ViewingPeriod
 {
     private const int DefaultDays = 30;
 
-    public static readonly ParameterDoc From = new("from", "query", "The first day in UTC, such as 2025-01-17. Default: a period of 30 days.");
+    public static readonly ParameterDoc From = new(
+        "from",
+        "query",
+        "The first day in UTC, such as 2025-01-17. Default: a period of 30 days."
+    );
 
     public static readonly ParameterDoc To = new("to", "query", "The last day. Default: today.");
 

@@ -133,7 +133,13 @@ internal static partial class AuthorRoutes
     }
 
     /// <summary>Authors see their own page as others do, without their private playlists.</summary>
-    private static async Task<PlaylistSummary[]> PlaylistsAsync(Guid authorId, Principal visitor, PlaylistStore playlists, CourseLists courses, CancellationToken ct)
+    private static async Task<PlaylistSummary[]> PlaylistsAsync(
+        Guid authorId,
+        Principal visitor,
+        PlaylistStore playlists,
+        CourseLists courses,
+        CancellationToken ct
+    )
     {
         var listed = await playlists.ListAsync(authorId, visitor.Findable(), null, MaxPlaylists, ct);
         var (mine, _) = await courses.ListAsync(visitor, new(CourseScope.Mine, OwnerId: authorId), null, MaxPlaylists, ct);

@@ -72,7 +72,13 @@ internal static class CourseRoutes
             return Problems.InvalidField.ToResult("scope must be mine or others.");
         }
 
-        var (playlists, channels) = await courses.ListAsync(Caller.PrincipalOf(caller), new(known, words.Search), page.Below, page.Asked, ct);
+        var (playlists, channels) = await courses.ListAsync(
+            Caller.PrincipalOf(caller),
+            new(known, words.Search),
+            page.Below,
+            page.Asked,
+            ct
+        );
         var (shown, next) = page.Cut(playlists, playlist => Guid.Parse(playlist.Id));
         var authorOf = await authors.FindAllAsync(shown.Concat(channels).Select(course => (Guid?)course.OwnerId), ct);
         request.HttpContext.Response.Headers.CacheControl = "private, no-store";
@@ -86,7 +92,7 @@ internal static class CourseRoutes
                 course.Title,
                 $"{VideoAddresses.OriginOf(request)}/{path}/{course.Id}",
                 authorOf(course.OwnerId),
-                course.Role?.ToString().ToLowerInvariant()
+                course.Role?.Name()
             ));
     }
 

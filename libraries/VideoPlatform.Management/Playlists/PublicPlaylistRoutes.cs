@@ -17,6 +17,8 @@ internal static class PublicPlaylistRoutes
             .AllowAnonymous()
             .Describe("getPublicPlaylist", "A public or unlisted playlist, with the videos that the viewer can watch")
             .Note("With a login's token, also what is internal, the account's own or shared with it, with playback tokens.")
+            .Reads(CourseSearch.Parameter)
+            .Fails(Problems.InvalidField)
             .Returns<PublicPlaylistBody>(200, "The playlist.", BodyExample);
 
     /// <summary>Leaves out failed videos, and those that need a token which the viewer did not get.</summary>
@@ -41,9 +43,15 @@ internal static class PublicPlaylistRoutes
         AuthorStore authors,
         GrantedRoles roles,
         ListTokens tokens,
+        [AsParameters] CourseSearch search,
         CancellationToken ct
     )
     {
+        if (search.Check() is { } invalid)
+        {
+            return invalid;
+        }
+
         if (
             !Guid.TryParseExact(playlistId, "D", out var id)
             || await playlists.FindAsync(id, ct) is not { } playlist
@@ -60,7 +68,7 @@ internal static class PublicPlaylistRoutes
             playlist.Title,
             playlist.Description,
             await authors.FindAsync(playlist.OwnerId, ct),
-            Watchable(videos, await tokens.SignAsync(visitor, videos, ct), request),
+            await search.NarrowAsync(Watchable(videos, await tokens.SignAsync(visitor, videos, ct), request), ct),
             visitor.May(AccessAction.Edit, playlist.Resource) ? true : null
         );
         request.HttpContext.Response.Headers.CacheControl = "private, no-store";

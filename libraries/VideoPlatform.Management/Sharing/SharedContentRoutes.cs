@@ -22,9 +22,10 @@ internal static class SharedContentRoutes
             .AllowAnonymous()
             .Describe("openShareLink", "What a share link opens, with playback tokens in its addresses")
             .Header(Header, "What follows the # in the link. If it has a password: the credential from `unlockShareLink`.", required: true)
+            .Reads(CourseSearch.Parameter)
             .Returns<SharedBody>(200, "The playlist, the video or the channel.")
             .WithExample($$"""{"playlist":{{PublicPlaylistRoutes.BodyExample}},"tokens_expire_at":"2025-01-17T15:00:00Z"}""")
-            .Fails(Problems.UnknownShareLink, Problems.SharePassword);
+            .Fails(Problems.InvalidField, Problems.UnknownShareLink, Problems.SharePassword);
 
         // Below /auth, an address has the limits of sign-ins: room for a whole class, but few failures.
         routes
@@ -48,9 +49,15 @@ internal static class SharedContentRoutes
         AuthorStore authors,
         ListTokens tokens,
         TimeProvider time,
+        [AsParameters] CourseSearch search,
         CancellationToken ct
     )
     {
+        if (search.Check() is { } invalid)
+        {
+            return invalid;
+        }
+
         var credential = request.Headers[Header].ToString().Split('.', 2);
         if (await links.FindAsync(Credentials.HashOf(credential[0]), ct) is not { } link)
         {
@@ -86,16 +93,11 @@ internal static class SharedContentRoutes
             queries[own.Id] = $"?token={PlaybackToken.Sign(claims with { Sub = $"{own.Id}" }, link.Id, key, time.GetUtcNow())}";
         }
 
+        var listed = await search.NarrowAsync(PublicPlaylistRoutes.Watchable(videos, queries, request), ct);
         SharedBody body = new(
             playlist is null
                 ? null
-                : new(
-                    playlist.Id,
-                    playlist.Title,
-                    playlist.Description,
-                    await authors.FindAsync(link.OwnerId, ct),
-                    PublicPlaylistRoutes.Watchable(videos, queries, request)
-                ),
+                : new(playlist.Id, playlist.Title, playlist.Description, await authors.FindAsync(link.OwnerId, ct), listed),
             video is null ? null : PublicVideoBody.Of(VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, ""))),
             channel is null
                 ? null
@@ -103,7 +105,7 @@ internal static class SharedContentRoutes
                     channel.Id,
                     channel.Settings.Title,
                     PlaybackToken.Sign(new(channel.Id, expires), link.Id, key, time.GetUtcNow()),
-                    PublicPlaylistRoutes.Watchable(videos, queries, request)
+                    listed
                 ),
             DateTimeOffset.FromUnixTimeSeconds(expires)
         );

@@ -24,6 +24,14 @@ internal sealed record CourseSearch([FromQuery(Name = "q")] string? Query, HttpR
 
         var found = await Lists.ListAsync(filter.Among(videos.Select(video => video.Id)), null, videos.Count, ct);
         var momentsOf = await MomentBody.FindAsync(Spoken, [.. found.Videos.Select(row => row.Video)], filter.Search, Request, ct);
-        return [.. from row in found.Videos join video in videos on row.Video.Id equals video.Id select video with { Moments = momentsOf(video.Id) }];
+        return
+        [
+            .. from row in found.Videos
+            join video in videos on row.Video.Id equals video.Id
+            select video with
+            {
+                Moments = momentsOf(video.Id),
+            },
+        ];
     }
 }

@@ -19,6 +19,19 @@ internal sealed class ListTokens(PlaybackSigner signer, GrantedRoles roles, Time
         return await SignAsync(restricted, video => ClaimsOf(callerOf(video), video), ct);
     }
 
+    /// <summary>Signs for a list that has already read the caller's roles.</summary>
+    public Task<Dictionary<Guid, string>> SignAsync(
+        Principal caller,
+        IEnumerable<VideoDetails> videos,
+        IReadOnlyDictionary<Guid, GrantRole?> known,
+        CancellationToken ct
+    ) =>
+        SignAsync(
+            videos.Where(video => video.Fields.Visibility.NeedsToken()),
+            video => ClaimsOf(caller with { Role = known.GetValueOrDefault(Guid.Parse(video.Id!)) }, video),
+            ct
+        );
+
     /// <summary>Signs with the key of each video's owner.</summary>
     /// <param name="claimsOf">Returns null for a video that gets no token.</param>
     public async Task<Dictionary<Guid, string>> SignAsync(

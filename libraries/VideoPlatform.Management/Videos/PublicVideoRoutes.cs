@@ -170,7 +170,7 @@ internal static class PublicVideoRoutes
                         PublicVideoBody.Of(VideoBody.Of(video, request, queries.GetValueOrDefault(video.Id, ""))) with
                         {
                             Author = authorOf(video.OwnerId),
-Moments = momentsOf(video.Id),
+                            Moments = momentsOf(video.Id),
                         }
                     ),
                 ],

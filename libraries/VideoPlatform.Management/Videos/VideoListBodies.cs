@@ -24,7 +24,7 @@ internal sealed record VideoListBodies(
         var ownerOf = await Names.ReadAsync(Caller.IsAdmin ? owners : [], ct);
         var authorOf = await Authors.FindAllAsync(page.Scope is VideoListQuery.Shared or VideoListQuery.Findable ? owners : [], ct);
         var momentsOf = await MomentBody.FindAsync(Spoken, shown, search, Request, ct);
-        var queries = await Tokens.SignAsync(principal, shown, ct);
+        var queries = await Tokens.SignAsync(principal, shown, page.Roles, ct);
         var views = hasViews ? await Viewing.ViewsAsync([.. shown.Select(video => video.Id)], ct) : null;
         return new([.. shown.Select(BodyOf)], page.Next) { Total = page.Total };
 
@@ -32,13 +32,13 @@ internal sealed record VideoListBodies(
         {
             var body = VideoBody.Of(video, Request, queries.GetValueOrDefault(video.Id, ""));
             var isForeign = page.Scope != VideoListQuery.Own && video.OwnerId != Caller.UserId;
-            var role = Caller.MayManage(video.Resource) ? null : page.Roles.GetValueOrDefault(video.Id);
+            var viewer = principal with { Role = page.Roles.GetValueOrDefault(video.Id) };
             return (isForeign ? PublicVideoBody.Of(body).ToListed(video.Fields.Visibility) : body) with
             {
-                Role = role?.ToString().ToLowerInvariant(),
+                Role = viewer.RoleFor(video.Resource),
                 Owner = ownerOf(video.OwnerId),
                 Author = authorOf(video.OwnerId),
-                Views = (principal with { Role = role }).May(AccessAction.Edit, video.Resource) ? views?.GetValueOrDefault(video.Id) : null,
+                Views = viewer.May(AccessAction.Edit, video.Resource) ? views?.GetValueOrDefault(video.Id) : null,
                 Moments = momentsOf(video.Id),
                 Highlight = search is null ? null : Highlighting.Of(video, search),
             };

@@ -28,9 +28,8 @@ internal sealed record VideoListQuery(
     /// <returns>The problem with the parameters, or <see langword="null"/> if they are valid.</returns>
     public ProblemResult? Read(Guid? ownerId, VideoOrder order, out VideoFilter filter)
     {
-        var states = Array.FindAll(
-            VideoLifecycle.VisibleNames,
-            name => string.IsNullOrEmpty(Status) || VideoLifecycle.StatusOf(VideoLifecycle.Table.Parse(name)) == Status
+        var states = Array.FindAll(VideoLifecycle.VisibleNames, name =>
+            string.IsNullOrEmpty(Status) || VideoLifecycle.StatusOf(VideoLifecycle.Table.Parse(name)) == Status
         );
         filter = new(ownerId, states, order);
         if (states.Length == 0)
@@ -45,7 +44,10 @@ internal sealed record VideoListQuery(
             );
         }
 
-        if ((Scope, Role, Through) is not ((_, null or "", null or "") or (Shared, null or "" or "editor", null or "" or "video" or "course")))
+        if (
+            (Scope, Role, Through)
+            is not ((_, null or "", null or "") or (Shared, null or "" or "editor", null or "" or "video" or "course"))
+        )
         {
             return Problems.InvalidField.ToResult("role must be editor, and through video or course. Both need scope=shared.");
         }

@@ -33,7 +33,7 @@ internal static class VideoListRoute
                 "scope",
                 "Default: `own`, and all videos for an admin. A user's search with a login token defaults to `findable`, "
                     + "unless it has `status`, `visibility` or `sort=-updated_at`. "
- + "`shared` has the videos that grants open, and `findable` adds them to `own_and_public`.",
+                    + "`shared` has the videos that grants open, and `findable` adds them to `own_and_public`.",
                 [VideoListQuery.Own, VideoListQuery.OwnAndPublic, VideoListQuery.Shared, VideoListQuery.Findable]
             )
             .Query("role", "With `scope=shared`: only videos that the account can edit.", ["editor"])
@@ -59,7 +59,7 @@ internal static class VideoListRoute
             .Query("after", "The `next` of the previous page, with the same `sort`. Default: the first page.")
             .Reads(Parameters.Limit)
             .Returns<VideosBody>(200, "A page of videos.", $$"""{"videos":[{{VideoExamples.Video}}],{{Example.Next}},"total":21}""")
-.Fails(Problems.UnknownPlaylist);
+            .Fails(Problems.UnknownPlaylist);
 
     private static async Task<IResult> ListAsync(
         HttpRequest request,

@@ -50,7 +50,10 @@ internal sealed record VideoScopes(Caller Caller, VideoLists Videos, GrantedRole
         Guid.TryParseExact(playlistId, "D", out var id)
         && await Playlists.FindAsync(id, ct) is { } playlist
         && (await Grants.ForPlaylistAsync(Principal, playlist.Resource, ct)).May(AccessAction.Watch, playlist.Resource)
-            ? filter with { Ids = [.. filter.Ids?.Intersect(playlist.VisibleIds) ?? playlist.VisibleIds] }
+            ? filter with
+            {
+                Ids = [.. filter.Ids?.Intersect(playlist.VisibleIds) ?? playlist.VisibleIds],
+            }
             : null;
 
     private async Task<IReadOnlyDictionary<Guid, GrantRole?>> RolesAsync(VideoFilter filter, string? through, CancellationToken ct)

@@ -198,6 +198,13 @@ public sealed class CourseTests(Platform platform)
         await Expect(page.Locator(".entries .name")).ToHaveTextAsync(_lectures);
         await InspectAsync(student, "overview");
 
+        await page.Locator(".top [name=q]").FillAsync("mitochondria");
+        await page.Keyboard.PressAsync("Enter");
+        await Expect(page.Locator(".playlist .moments").First).ToContainTextAsync("Mitochondria supply");
+        await InspectAsync(student, "search");
+        await student.FollowAsync("Show all");
+        await Expect(page.Locator(".entries .name")).ToHaveTextAsync(_lectures);
+
         await student.FollowAsync("Play all");
         await student.VideoAsync("!video.paused && video.currentTime > 0.5");
         await page.Keyboard.PressAsync("k");

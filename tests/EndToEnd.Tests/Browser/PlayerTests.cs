@@ -166,9 +166,17 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
         await Page.Keyboard.PressAsync("l");
         await Page.Keyboard.PressAsync("l");
         await _visitor.VideoAsync("video.currentTime >= 20 && !video.seeking");
-        await Page.WaitForFunctionAsync("key => JSON.parse(localStorage.getItem(key + document.body.dataset.account))?.at >= 20", $"watch:{_video}:");
+        await Page.WaitForFunctionAsync(
+            "key => JSON.parse(localStorage.getItem(key + document.body.dataset.account))?.at >= 20",
+            $"watch:{_video}:"
+        );
         await Page.ReloadAsync();
         await _visitor.VideoAsync("video.currentTime >= 20");
+
+        await Page.GotoAsync("/");
+        await Assertions.Expect(Page.Locator("[data-unfinished] h2 a")).ToHaveAttributeAsync("href", $"/watch/{_video}?autoplay=1");
+        await Page.Locator("[data-unfinished] button").ClickAsync();
+        await Assertions.Expect(Page.Locator("[data-unfinished]")).ToBeHiddenAsync();
     }
 
     [Fact]

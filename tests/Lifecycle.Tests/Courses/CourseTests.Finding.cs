@@ -34,7 +34,10 @@ public sealed partial class CourseTests
         }
 
         var course = await SendAsync(_member, $"GET videos?scope=shared&views=true&playlist_id={playlist}");
-        Assert.Equal(("1", "viewer", "Ada"), (At(course, "total"), At(course, "videos.0.role"), At(course, "videos.0.author.display_name")));
+        Assert.Equal(
+            ("1", "viewer", "Ada"),
+            (At(course, "total"), At(course, "videos.0.role"), At(course, "videos.0.author.display_name"))
+        );
         Assert.DoesNotMatch("\"(filename|views)\"", $"{course}");
         Assert.Equal([lecture], Ids(await SendAsync(_owner, $"GET videos?playlist_id={playlist}")));
         Assert.Empty(Ids(await SendAsync(_owner, "GET videos?scope=shared")));
@@ -69,6 +72,27 @@ public sealed partial class CourseTests
 
         Assert.Equal("0.5", At(await SendAsync(_member, "GET videos?q=%22tapir+swims%22"), "videos.0.moments.0.start"));
         Assert.Empty(Ids(await SendAsync(_member, "GET videos?q=%22swims+tapir%22")));
+    }
+
+    [Fact]
+    public async Task A_search_within_a_course_finds_only_what_the_viewer_has_opened()
+    {
+        var (titled, spoken) = (await TitledAsync("Lemur", "unlisted"), await SpokenAsync("Two lemurs"));
+        await TitledAsync("Lemur", "public");
+        var playlist = await PlaylistAsync("unlisted", spoken, titled, await ReadyAsync());
+        var link = await ShareAsync(new { playlist_id = playlist });
+        using var found = await _host.Http.SendAsync(HttpMethod.Get, "/api/v1/public/shared?q=lemur", ("X-Share-Link", link.Secret));
+        var course = (await found.JsonAsync()).GetProperty("playlist");
+        Assert.Equal([titled, spoken], Ids(course));
+        Assert.Equal("Two \u0002lemurs\u0003", At(course.GetProperty("videos")[1], "moments.0.text"));
+
+        var search = $"GET public/playlists/{playlist}?q=";
+        Assert.Equal([titled], Ids(await SendAsync(_member, $"{search}lemur")));
+        Assert.Empty(Ids(await SendAsync(_member, $"{search}!!")));
+        await SendAsync(_member, search + new string('a', 201), 400);
+        await GrantToClassAsync("playlist_id", playlist);
+        Assert.Equal([titled, spoken], Ids(await SendAsync(_member, $"{search}lemur")));
+        Assert.Contains("?token=", At(await SendAsync(_member, "GET videos?q=two+lemurs"), "videos.0.playback.hls"));
     }
 
     [Fact]
@@ -118,13 +142,16 @@ public sealed partial class CourseTests
         var path = $"playlists/{playlist}/analytics?from={today.AddDays(-1):O}";
         await SendAsync(_member, $"GET {path}", 404);
         await GrantToClassAsync("playlist_id", playlist);
-        await SendAsync(_member, $"GET {path}", 403);
+        await SendAsync(_member, $"GET {path}", 404);
         await GrantToClassAsync("playlist_id", playlist, "editor");
 
         var figures = await SendAsync(_member, $"GET {path}");
         Assert.Equal(("8", "12"), (At(figures, "total.views"), At(figures, "total.watch_seconds")));
         Assert.Equal(("4", "4"), (At(figures, "days.0.views"), At(figures, "videos.0.total.views")));
-        Assert.Contains($"{videos[0]},4,0,6,0,0,0,\"'=One\"", await _owner.Http.GetStringAsync($"/api/v1/{path}&format=csv&table=videos", Ct));
+        Assert.Contains(
+            $"{videos[0]},4,0,6,0,0,0,\"'=One\"",
+            await _owner.Http.GetStringAsync($"/api/v1/{path}&format=csv&table=videos", Ct)
+        );
         Assert.Equal("6", At(await SendAsync(_owner, "GET videos?views=True"), "videos.0.views"));
         Assert.Equal("6", At(await SendAsync(_member, "GET videos?scope=shared&views=true"), "videos.0.views"));
     }
@@ -153,6 +180,10 @@ public sealed partial class CourseTests
             members as (insert into group_members (group_id, user_id, role) values ($1, $2, 'member'), ($1, $3, 'manager'))
             insert into grants (id, group_id, {column}, role) values ($1, $1, $4, $5)
             """,
-            Guid.NewGuid(), _member.Id, _owner.Id, id, role
+            Guid.NewGuid(),
+            _member.Id,
+            _owner.Id,
+            id,
+            role
         );
 }

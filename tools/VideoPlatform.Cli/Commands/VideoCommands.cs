@@ -12,15 +12,24 @@ internal static class VideoCommands
         Option<string> tag = new("--tag") { Description = "Only those with this tag" };
         Option<bool> shared = new("--shared") { Description = "Those that others have shared with you, instead of your own" };
         Option<Guid?> playlist = new("--playlist") { Description = "Only those in the playlist with this id" };
-        return CommandCall.Define("list", "List your videos", [search, tag, shared, playlist, Status, Visibility, Limit], async (call, ct) =>
-        {
-            VideoCriteria criteria = new(call.Get(search), call.Get(Status), call.Get(Visibility), call.Get(tag)) { Scope = call.Get(shared) ? "shared" : "own", PlaylistId = call.Get(playlist) };
-            call.Print.Table(
-                await call.Client.ListVideosAsync(criteria, ct).Take(call.Get(Limit) ?? int.MaxValue).ToListAsync(ct),
-                ["ID", "STATUS", "VISIBILITY", "DURATION", "TITLE"],
-                video => [video.Id, video.Status, video.Visibility, DurationOf(video), video.Name]
-            );
-        });
+        return CommandCall.Define(
+            "list",
+            "List your videos",
+            [search, tag, shared, playlist, Status, Visibility, Limit],
+            async (call, ct) =>
+            {
+                VideoCriteria criteria = new(call.Get(search), call.Get(Status), call.Get(Visibility), call.Get(tag))
+                {
+                    Scope = call.Get(shared) ? "shared" : "own",
+                    PlaylistId = call.Get(playlist),
+                };
+                call.Print.Table(
+                    await call.Client.ListVideosAsync(criteria, ct).Take(call.Get(Limit) ?? int.MaxValue).ToListAsync(ct),
+                    ["ID", "STATUS", "VISIBILITY", "DURATION", "TITLE"],
+                    video => [video.Id, video.Status, video.Visibility, DurationOf(video), video.Name]
+                );
+            }
+        );
     }
 
     public static Command Show() =>
