@@ -108,6 +108,7 @@ public static class Problems
     public static readonly Problem UnknownInvitation = new("unknown-invitation", 404, "There is no such invitation.");
     public static readonly Problem UnknownPlaylist = new("unknown-playlist", 404, "There is no such playlist.");
     public static readonly Problem UnknownShareLink = new("unknown-share-link", 404, "This link is invalid, was revoked or has expired.");
+    public static readonly Problem UnknownGrantee = new("unknown-grantee", 404, "There is no such person or group.");
     public static readonly Problem UnknownLink = new("unknown-link", 404, "This link is invalid, was already used or has expired.");
     public static readonly Problem MethodNotAllowed = new(
         "method-not-allowed",
@@ -158,6 +159,11 @@ public static class Problems
         "too-many-share-links",
         409,
         "The account has reached its limit of share links. Revoke one first."
+    );
+    public static readonly Problem TooManyGrants = new(
+        "too-many-grants",
+        409,
+        "It is shared with too many people and groups. Remove one, or use a group."
     );
     public static readonly Problem TooManyJobs = new(
         "too-many-jobs",

@@ -35,7 +35,7 @@ public static class ManagementApi
         services.AddCaptions();
         services.AddEditing();
         services.AddModeration().AddUsage().AddAudit().AddSite();
-        services.AddChapters().AddAuthors().AddPlaylists().AddShareLinks();
+        services.AddChapters().AddAuthors().AddPlaylists().AddShareLinks().AddGrants();
         services.AddBodies(AccountJson.Default, VideoJson.Default, PlaybackBodyJson.Default, JobBodyJson.Default, WebhookBodyJson.Default);
         return services
             .AddAccounts()
@@ -71,6 +71,7 @@ public static class ManagementApi
         routes.MapChapters();
         routes.MapPlaylists();
         routes.MapShareLinks();
+        routes.MapGrants();
         routes.MapAuthors();
         routes.MapCourses();
         routes.MapJobs();

@@ -16,6 +16,7 @@ RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or se
     VideoCommands.Delete(),
     VideoCommands.Restore(),
     CaptionCommands.All(),
+    ShareCommands.All(),
     CourseCommands.All(),
     ChannelCommands.All(),
     JobCommands.All(),

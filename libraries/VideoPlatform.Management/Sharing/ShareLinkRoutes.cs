@@ -151,7 +151,7 @@ internal static class ShareLinkRoutes
         : body.ExpiresIn is < MinSeconds or > MaxSeconds ? $"expires_in must be between {MinSeconds} and {MaxSeconds} seconds."
         : null;
 
-    private static ShareLinkBody BodyOf(ShareLink link, ShareLinkKeys keys, HttpRequest request)
+    internal static ShareLinkBody BodyOf(ShareLink link, ShareLinkKeys keys, HttpRequest request)
     {
         var secret = keys.SecretOf(link);
         return new(

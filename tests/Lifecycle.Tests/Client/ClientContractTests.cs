@@ -35,7 +35,7 @@ public sealed class ClientContractTests
         using HttpClient http = new(new Interceptor((request, _) => RespondAsync(request)));
         VideoPlatformClient client = new(http, new() { Endpoint = new("http://127.0.0.1"), ParallelParts = 1 });
         var methods = typeof(VideoPlatformClient).GetMethods().Where(method => Regex.IsMatch(method.Name, "^(?!Send|WaitFor).*Async$"));
-        foreach (var (method, text) in methods.SelectMany(_ => (string[])["talk", "ch_1"], (method, text) => (method, text)))
+        foreach (var (method, text) in methods.SelectMany(_ => (string[])["talk", "course", "ch_1"], (method, text) => (method, text)))
         {
             var result = method.Invoke(
                 client,
@@ -69,6 +69,12 @@ public sealed class ClientContractTests
         [
             text,
             new Uri("http://127.0.0.1"),
+            text switch
+            {
+                "talk" => ContentKind.Video,
+                "course" => ContentKind.Playlist,
+                _ => ContentKind.Channel,
+            },
             Stream.Null,
             new byte[1],
             new JsonObject(),

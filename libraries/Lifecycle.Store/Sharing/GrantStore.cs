@@ -1,0 +1,113 @@
+namespace Lifecycle.Store.Sharing;
+
+public enum GrantOutcome
+{
+    Saved,
+    UnknownGrantee,
+    IsOwner,
+    TooMany,
+
+    /// <summary>The content was deleted or transferred after the caller's rights were checked.</summary>
+    TargetChanged,
+}
+
+/// <summary>Gives people and groups their roles, and removes them.</summary>
+public sealed class GrantStore(LifecycleDatabase database)
+{
+    /// <summary>Grants and pending offers together, so that one page lists them all. A larger audience is a group.</summary>
+    public const int MaxPerTarget = 200;
+
+    /// <param name="email">The address by which the caller has named the account.</param>
+    public async Task<(GrantOutcome Outcome, GrantEntry? Entry)> PutAsync(
+        GrantTarget target,
+        Guid granteeId,
+        GrantRole role,
+        string? email,
+        CancellationToken ct
+    )
+    {
+        if (granteeId == target.OwnerId)
+        {
+            return (GrantOutcome.IsOwner, null);
+        }
+
+        await using var transaction = await database.BeginAsync(ct);
+        if (await LockGranteeAsync(transaction, granteeId, ct) is not { } column)
+        {
+            return (GrantOutcome.UnknownGrantee, null);
+        }
+
+        if (!await target.LockAsync(transaction, ct))
+        {
+            return (GrantOutcome.TargetChanged, null);
+        }
+
+        var changed = await transaction.Connection.ExecuteAsync(
+            $"""
+            insert into grants as g (id, {target.Column}, {column}, role, email) values ($1, $2, $3, $4, $5::text)
+            on conflict ({target.Column}, coalesce(user_id, group_id)) do update set role = $4, email = coalesce($5, g.email)
+            where (g.role, g.email) is distinct from ($4, coalesce($5, g.email))
+            """,
+            [Guid.CreateVersion7(), target.Key, granteeId, role.Name(), email],
+            ct
+        );
+        if (await IsOverLimitAsync(transaction, target, ct))
+        {
+            return (GrantOutcome.TooMany, null);
+        }
+
+        if (await GrantList.ReadAsync(transaction.Connection, target, granteeId, ct) is not [var entry])
+        {
+            return (GrantOutcome.UnknownGrantee, null);
+        }
+
+        if (changed > 0)
+        {
+            await transaction.AuditAsync($"{target.Kind.Name}.grant", target.Key, [(column, $"{granteeId}"), ("role", role.Name())], ct);
+            await transaction.CommitAsync(ct);
+        }
+
+        return (GrantOutcome.Saved, entry);
+    }
+
+    /// <returns>False if there is no such grant.</returns>
+    public async Task<bool> RevokeAsync(GrantTarget target, Guid granteeId, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        var column = await transaction.Connection.FirstAsync(
+            $"delete from grants where {target.Column} = $1 and coalesce(user_id, group_id) = $2 returning user_id",
+            [target.Key, granteeId],
+            row => row.IsDBNull(0) ? "group_id" : "user_id",
+            ct
+        );
+        if (column is not null)
+        {
+            await transaction.AuditAsync($"{target.Kind.Name}.revoke_grant", target.Key, [(column, $"{granteeId}")], ct);
+            await transaction.CommitAsync(ct);
+        }
+
+        return column is not null;
+    }
+
+    /// <returns>The column of <c>grants</c> that names it, or null if there is no such account or group.</returns>
+    private static Task<string?> LockGranteeAsync(LifecycleTransaction transaction, Guid id, CancellationToken ct) =>
+        transaction.Connection.FirstAsync(
+            """
+            select 'user_id' from (select from users where id = $1 and closed_at is null for key share) u
+            union all select 'group_id' from (select from groups where id = $1 for key share) g
+            """,
+            [id],
+            row => row.GetString(0),
+            ct
+        );
+
+    private static Task<bool> IsOverLimitAsync(LifecycleTransaction transaction, GrantTarget target, CancellationToken ct) =>
+        transaction.Connection.ScalarAsync<bool>(
+            $"""
+            select (select count(*) from grants where {target.Column} = $1)
+                + (select count(*) from offers where {target.Column} = $1 and expires_at > now()) > $2
+            """,
+            [target.Key, MaxPerTarget],
+            ct
+        );
+}

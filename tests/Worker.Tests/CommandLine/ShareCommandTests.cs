@@ -1,0 +1,22 @@
+namespace Worker.Tests.CommandLine;
+
+[Trait("Category", "Long")]
+public sealed class ShareCommandTests(Servers servers)
+{
+    [Fact]
+    public async Task A_group_is_added_listed_changed_and_removed()
+    {
+        await using ToolPlatform platform = new(await servers.CreateStoreAsync(Ct));
+        await platform.StartApiAsync();
+        await platform.RegisterAsync();
+        var (course, group) = ($"{Guid.NewGuid()}", $"{Guid.NewGuid()}");
+        await platform.Store.ExecuteAsync("insert into playlists (id, owner_id, title) select $1::uuid, id, 'Cells' from users", course);
+        await platform.Store.ExecuteAsync("insert into groups (id, name) values ($1::uuid, 'Class 7b')", group);
+
+        Assert.Matches("viewer +Class 7b", await platform.RunAsync(0, "share", "add", "playlist", course, "class 7B"));
+        await platform.RunAsync(0, "share", "add", "playlist", course, group, "--role", "editor");
+        Assert.Matches("(?s)owner@example.com.*private.*editor +Class 7b", await platform.RunAsync(0, "share", "list", "playlist", course));
+        await platform.RunAsync(0, "share", "remove", "playlist", course, "Class 7b");
+        await platform.RunAsync(2, "share", "remove", "playlist", course, "Class 7b");
+    }
+}
