@@ -22,6 +22,7 @@ internal static class ActionRoutes
         own.MapJobActions();
         own.MapFileActions();
         own.MapCaptionActions();
+        own.MapShareActions();
         own.MapModerationActions();
         MapStreams(own);
         own.MapAccountActions();

@@ -10,7 +10,7 @@ internal static class Visibilities
         ("public", Text("Public"), Text("Listed on the front page.")),
         ("unlisted", Text("Unlisted"), Text("Everyone who has the link can watch.")),
         ("internal", Text("Internal"), Text("Everyone who is signed in here can find and watch it.")),
-        ("private", Text("Private"), Text("Only you, and those to whom you give a private link.")),
+        ("private", Text("Private"), Text("Only you, and those with whom you share it.")),
     ];
 
     public static string LabelOf(string value) => All.FirstOrDefault(each => each.Value == value).Label ?? value;

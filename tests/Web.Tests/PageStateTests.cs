@@ -96,13 +96,9 @@ public sealed class PageStateTests(Site site) : IClassFixture<Site>
     {
         site.Answer($"/api/v1/videos/{Id}", 200, $$"""{"id":"{{Id}}","title":"Diary","visibility":"private","status":"ready"}""");
         site.Answer($"/api/v1/videos/{Id}/playback-tokens", 201, """{"token":"abc","playback":{"hls":"/manifest?token=abc"}}""");
+        site.Answer($"/api/v1/videos/{Id}/access", 200, SharePanelTests.Access());
 
-        await AssertShowsAsync(
-            $"/videos/{Id}?tab=share",
-            "src=\"/manifest?token=abc\"",
-            $"/web/videos/{Id}/share",
-            "Only you can open it."
-        );
+        await AssertShowsAsync($"/videos/{Id}?tab=share", "src=\"/manifest?token=abc\"", "/web/share-links", "Only those listed here");
     }
 
     [Fact]

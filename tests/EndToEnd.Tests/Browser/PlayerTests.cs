@@ -256,9 +256,8 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
         await _visitor.PressAsync("Save");
         await Assertions.Expect(Page.GetByText("Saved.")).ToBeVisibleAsync();
         await _visitor.FollowAsync("Share");
-        await _visitor.PressAsync("Make a link");
-        await Assertions.Expect(Page.Locator("#keep")).ToBeVisibleAsync();
-        var link = await Page.Locator("#keep textarea").InputValueAsync();
+        await _visitor.PressAsync("Create a share link");
+        var link = await Page.GetByLabel("Share link", new() { Exact = true }).InputValueAsync();
         await using var stranger = await Visitor.OpenAsync(platform, device: device);
         Assert.Equal(404, (await stranger.Page.GotoAsync($"/watch/{video}"))!.Status);
         Assert.Equal(200, (await stranger.Page.GotoAsync(link))!.Status);
