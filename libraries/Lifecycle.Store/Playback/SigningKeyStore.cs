@@ -74,6 +74,17 @@ public sealed class SigningKeyStore(LifecycleDatabase database)
     public Task<SigningKey?> FindPlatformKeyAsync(Guid ownerId, CancellationToken ct) =>
         database.Source.FirstAsync($"select {Columns} from signing_keys where owner_id = $1 and is_platform", [ownerId], Map, ct);
 
+    /// <returns>The platform's key for each of the accounts that has one.</returns>
+    public async Task<Dictionary<Guid, SigningKey>> FindPlatformKeysAsync(Guid[] ownerIds, CancellationToken ct) =>
+        (
+            await database.Source.ListAsync(
+                $"select {Columns}, owner_id from signing_keys where owner_id = any($1) and is_platform",
+                [ownerIds],
+                row => KeyValuePair.Create(row.GetGuid(4), Map(row)),
+                ct
+            )
+        ).ToDictionary();
+
     /// <summary>Adds the key with which the platform signs, unless the account has one.</summary>
     public Task AddPlatformKeyAsync(Guid ownerId, Guid keyId, byte[] publicKey, CancellationToken ct) =>
         database.Source.ExecuteAsync(

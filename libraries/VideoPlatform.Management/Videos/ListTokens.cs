@@ -40,21 +40,14 @@ internal sealed class ListTokens(PlaybackSigner signer, GrantedRoles roles, Time
         CancellationToken ct
     )
     {
-        Dictionary<Guid, string> queries = [];
-        var owners =
-            from video in videos
+        var wanted = (
+            from video in videos.DistinctBy(video => video.Id)
             let claims = claimsOf(video.Resource)
             where video.OwnerId is not null && claims is not null
-            group (video.Id, Claims: claims) by video.OwnerId!.Value;
-        foreach (var owned in owners)
-        {
-            foreach (var (video, token) in owned.Zip(await signer.SignAllAsync(owned.Key, [.. owned.Select(each => each.Claims)], ct)))
-            {
-                queries[video.Id] = $"?token={token}";
-            }
-        }
-
-        return queries;
+            select (video.Id, Token: (video.OwnerId!.Value, claims))
+        ).ToList();
+        var tokens = await signer.SignAllAsync([.. wanted.Select(each => each.Token)], ct);
+        return wanted.Zip(tokens).ToDictionary(pair => pair.First.Id, pair => $"?token={pair.Second}");
     }
 
     /// <returns>Null if the caller gets no token. An admin asks for the token of another account's video explicitly.</returns>
