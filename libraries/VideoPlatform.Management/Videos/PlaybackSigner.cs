@@ -18,7 +18,7 @@ public sealed class PlaybackSigner(SigningKeyStore keys, IOptions<AccountOptions
     /// <summary>One for each accepted <c>Accounts:Secret</c>. New keys come from the first one.</summary>
     private readonly byte[][] _secrets = options.Value.KeysFor("playback-key");
 
-    /// <summary>Private keys by id, so that a list need not derive one for each owner. Postgres still says which one is current.</summary>
+    /// <summary>Private keys by id, so that a list need not derive one for each owner. Postgres says which is current.</summary>
     private readonly ConcurrentDictionary<Guid, DerivedKey> _derived = new();
 
     public async Task<string> SignAsync(Guid ownerId, PlaybackClaims claims, CancellationToken ct) =>
