@@ -49,7 +49,7 @@ internal static partial class InvitationForm
             : Results.Text($"{title}\n{note}\n\n{message}");
     }
 
-    /// <summary>Reads a list, a mail's recipients or a spreadsheet's rows. A line without an address stays, so that it is reported.</summary>
+    /// <summary>Reads a list, a mail's recipients or a spreadsheet's rows. A line without an address stays, to be reported.</summary>
     public static IEnumerable<string> AddressesIn(string text) =>
         text.Split(['\r', '\n'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
             .Where(line => line.Any(char.IsLetterOrDigit))

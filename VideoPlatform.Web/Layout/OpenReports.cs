@@ -2,7 +2,7 @@ using VideoPlatform.Web.Api;
 
 namespace VideoPlatform.Web.Layout;
 
-/// <summary>Counts the open reports for the admins' badge. All admins on a replica share the count, so most pages make no request.</summary>
+/// <summary>Counts the open reports for the admins' badge. Admins share the count, so most pages make no request.</summary>
 internal sealed class OpenReports(TimeProvider time)
 {
     public const int MaxShown = 9;

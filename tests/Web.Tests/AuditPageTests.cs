@@ -15,7 +15,7 @@ public sealed partial class AuditPageTests(Site site) : IClassFixture<Site>
             let cells = row.Split('|')
             where cells.Length > 2
             from kind in Word().Matches(cells[1])
-            from verb in Word().Matches(cells[2])
+            from verb in Word().Matches(cells[2].Split('.')[0])
             select $"{kind.Value}.{verb.Value}",
         ];
         Assert.Contains("share_link.revoke", actions);
@@ -29,6 +29,7 @@ public sealed partial class AuditPageTests(Site site) : IClassFixture<Site>
     [InlineData("video.report", "'address':'127.0.0.1'", "A visitor reported the video “r1”.")]
     [InlineData("video.grant", "'details':{'group_id':'g'},'detail_names':{'group_id':'7b'}", "shared the video “r1” with 7b.")]
     [InlineData("user.delete", "'actor_email':'a@b.test','details':{'email':'c@b.test'}", "a@b.test deleted the account c@b.test.")]
+    [InlineData("offer.create", "'details':{'email':'c@b.test','to':'g'},'detail_names':{'to':'7b'}", "invited c@b.test to “7b”.")]
     [InlineData("storage_quota.set", "'resource_id':'default'", "The platform set the default storage quota.")]
     [InlineData("video.polish", "'resource_name':'Cells'", "The platform performed the action video.polish on “Cells”.")]
     public async Task An_entry_is_a_sentence_with_names(string action, string fields, string sentence)
