@@ -23,6 +23,9 @@ public sealed class OidcOptions : IValidatableObject
     /// <summary>Names the provider on the sign-in button.</summary>
     public string Name { get; set; } = "";
 
+    /// <summary>The claim whose values name a person's groups. Empty: signing in changes no membership.</summary>
+    public string GroupsClaim { get; set; } = "";
+
     /// <summary>A claim's name, or a path such as <c>realm_access.roles</c>. Empty: <c>roles</c>.</summary>
     public string RolesClaim { get; set; } = "";
 

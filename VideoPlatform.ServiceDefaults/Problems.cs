@@ -106,6 +106,7 @@ public static class Problems
     public static readonly Problem UnknownDelivery = new("unknown-delivery", 404, "There is no such delivery of this webhook.");
     public static readonly Problem UnknownUser = new("unknown-user", 404, "There is no such account.");
     public static readonly Problem UnknownInvitation = new("unknown-invitation", 404, "There is no such invitation.");
+    public static readonly Problem UnknownGroup = new("unknown-group", 404, "There is no such group.");
     public static readonly Problem UnknownPlaylist = new("unknown-playlist", 404, "There is no such playlist.");
     public static readonly Problem UnknownShareLink = new("unknown-share-link", 404, "This link is invalid, was revoked or has expired.");
     public static readonly Problem UnknownGrantee = new("unknown-grantee", 404, "There is no such person or group.");
@@ -130,6 +131,8 @@ public static class Problems
     public static readonly Problem EditConflict = new("edit-conflict", 409, "The video cannot be edited in this way now; see the detail.");
     public static readonly Problem VideoTaken = new("video-taken", 409, "A file has already been uploaded for this video id.");
     public static readonly Problem EmailTaken = new("email-taken", 409, "An account with this email address already exists.");
+    public static readonly Problem GroupNameTaken = new("group-name-taken", 409, "A group with this name already exists.");
+    public static readonly Problem GroupFull = new("group-full", 409, "The group cannot have more members and invitations.");
     public static readonly Problem IdentityTaken = new(
         "identity-taken",
         409,

@@ -16,6 +16,8 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ["keyId"] = ("The API key's id.", Problems.UnknownApiKey),
         ["signingKeyId"] = ("The signing key's id.", Problems.UnknownSigningKey),
         ["invitationId"] = ("The invitation's id.", Problems.UnknownInvitation),
+        ["groupId"] = ("The group's id.", Problems.UnknownGroup),
+        ["offerId"] = ("The offer's id.", Problems.UnknownInvitation),
         ["userId"] = ("The account's id.", Problems.UnknownUser),
         ["videoId"] = ("The video's id.", Problems.UnknownVideo),
         ["channelId"] = ("The channel's id.", Problems.UnknownChannel),

@@ -13,10 +13,12 @@ using VideoPlatform.Management.Courses;
 using VideoPlatform.Management.Downloads;
 using VideoPlatform.Management.Editing;
 using VideoPlatform.Management.Events;
+using VideoPlatform.Management.Groups;
 using VideoPlatform.Management.Jobs;
 using VideoPlatform.Management.Limiting;
 using VideoPlatform.Management.Moderation;
 using VideoPlatform.Management.Monitoring;
+using VideoPlatform.Management.Offers;
 using VideoPlatform.Management.Playback;
 using VideoPlatform.Management.Playlists;
 using VideoPlatform.Management.Sharing;
@@ -33,6 +35,7 @@ public static class ManagementApi
     {
         services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddJobStore().AddWebhookStore().AddMonitoringStore();
         services.AddCaptions();
+        services.AddGroups().AddOffers();
         services.AddEditing();
         services.AddModeration().AddUsage().AddAudit().AddSite();
         services.AddChapters().AddAuthors().AddPlaylists().AddShareLinks().AddGrants();
@@ -63,6 +66,8 @@ public static class ManagementApi
     public static void MapManagement(this IEndpointRouteBuilder routes)
     {
         routes.MapAccounts();
+        routes.MapGroups();
+        routes.MapOffers();
         routes.MapVideos();
         routes.MapEditing();
         routes.MapPublicVideos();

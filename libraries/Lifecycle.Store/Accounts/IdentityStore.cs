@@ -35,6 +35,7 @@ public sealed class IdentityStore(LifecycleDatabase database)
         string email,
         Role role,
         AccountLink? invitation,
+        OfferProof? offer,
         CancellationToken ct
     )
     {
@@ -47,6 +48,16 @@ public sealed class IdentityStore(LifecycleDatabase database)
         if (await UserStore.InsertAsync(transaction, email, "", role, "sso", ct) is not { } user)
         {
             return new(null, AdmissionRefusal.EmailTaken);
+        }
+
+        if (offer is not null && !await OfferedRights.TakeAsync(transaction, user, offer, ct))
+        {
+            return new(null, AdmissionRefusal.UnknownLink);
+        }
+
+        if (invitation is not null)
+        {
+            await OfferedRights.VerifyAsync(transaction, user, email, ct);
         }
 
         return await CommitIdentityAsync(transaction, identity, user.Id, ct) ? new(user) : new(null, AdmissionRefusal.IdentityTaken);

@@ -63,6 +63,12 @@ public sealed class LinkRedemption(LifecycleDatabase database)
             return new(null, AdmissionRefusal.EmailTaken);
         }
 
+        // An admin vouches for an invited address. A reset verifies nothing, because an earlier holder's API keys outlast it.
+        if (link.Kind != LinkKind.Reset)
+        {
+            await OfferedRights.VerifyAsync(transaction, user, link.Email, ct);
+        }
+
         await transaction.CommitAsync(ct);
         return new(user);
     }

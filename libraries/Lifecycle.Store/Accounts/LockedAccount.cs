@@ -29,10 +29,11 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
         // A former admin could regain the role with a link.
         await transaction.Connection.ExecuteAsync(
             """
-            with withdrawn as (delete from account_links where created_by = $1 and $2 <> 'admin')
+            with withdrawn as (delete from account_links where created_by = $1 and $2 <> 'admin'),
+                retracted as (delete from offers where created_by = $1 and $2 <> 'admin' and $3)
             update users set role = $2 where id = $1
             """,
-            [user.Id, role.Name()],
+            [user.Id, role.Name(), user.Role == Role.Admin],
             ct
         );
         if (role == Role.Viewer)
@@ -50,6 +51,10 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
             revoked as (delete from api_keys where user_id = $1),
             rekeyed as (update channels set key_salt = default where owner_id = $1),
             unsigned as (delete from signing_keys where owner_id = $1),
+            retracted as (delete from offers where created_by = $1),
+            relinked as (
+                update offers set salt = default
+                where created_by <> $1 and group_id in (select group_id from group_members where user_id = $1 and role = 'manager')),
             withdrawn as (delete from account_links where $1 in (user_id, created_by))
             update users set disabled_at = now(), api_key_version = api_key_version + 1 where id = $1
             """,

@@ -99,6 +99,11 @@ public sealed partial class UserStore
             return false;
         }
 
+        if (existing is not null)
+        {
+            await OfferedRights.VerifyAsync(transaction, existing, email, ct);
+        }
+
         await transaction.CommitAsync(ct);
         return existing is not null;
     }
@@ -130,8 +135,12 @@ public sealed partial class UserStore
         await transaction.AuditAsync("user.delete", id, [("email", account.User.Email)], ct);
         await account.EvictAsync(ct);
         await transaction.Connection.ExecuteAsync(
-            "update users set closed_at = now(), role = 'user', email = id || '@closed.invalid' where id = $1",
-            [id],
+            """
+            with ungrouped as (delete from group_members where user_id = $1), revoked as (delete from grants where user_id = $1),
+                withdrawn as (delete from offers where lower(email) = lower($2))
+            update users set closed_at = now(), role = 'user', email = id || '@closed.invalid', verified_email = null where id = $1
+            """,
+            [id, account.User.Email],
             ct
         );
         await transaction.CommitAsync(ct);

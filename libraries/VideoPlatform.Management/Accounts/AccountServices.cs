@@ -16,7 +16,7 @@ internal static class AccountServices
                 (oidc, accounts) => oidc.IsEnabled || accounts.Value.PasswordLogin,
                 "Accounts:PasswordLogin=false needs Oidc:Authority. Otherwise no one could sign in."
             );
-        services.AddSingleton<IdentityStore>().AddSingleton<IdTokenVerifier>().AddSingleton<LoginIssuer>();
+        services.AddSingleton<IdentityStore>().AddSingleton<IdTokenVerifier>().AddSingleton<LoginIssuer>().AddSingleton<SsoAdmission>();
         services.AddMail().AddSingleton<LinkStore>().AddSingleton<LinkRedemption>().AddSingleton<MailedLinks>();
         services.AddPeriodicService<LinkStore>("cleanup of links", TimeSpan.FromMinutes(10), (links, ct) => links.DeleteExpiredAsync(ct));
         services.AddStreamStore().AddSingleton<BarredStreams>();

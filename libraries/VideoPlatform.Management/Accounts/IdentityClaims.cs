@@ -40,6 +40,13 @@ internal sealed record IdentityClaims(ExternalIdentity Identity, IReadOnlyList<J
             : RoleNames.Parse(options.DefaultRole);
     }
 
+    /// <summary>Keycloak sends paths, which begin with a slash. Providers leave out a claim that would be empty.</summary>
+    /// <returns>The names of the person's groups, or <see langword="null"/> if they are unknown.</returns>
+    public string[]? GroupsBy(OidcOptions options) =>
+        options.GroupsClaim.Length == 0 || HasOverflowed(options.GroupsClaim)
+            ? null
+            : [.. ValuesOf(options.GroupsClaim).Where(name => name.IsText()).SelectMany(name => (string[])[name, name.TrimStart('/')])];
+
     /// <summary>Tries the whole name before it is read as a path, because a claim can be named by a URL.</summary>
     public static IEnumerable<string> ValuesOf(JsonElement source, string name)
     {

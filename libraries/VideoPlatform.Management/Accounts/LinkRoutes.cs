@@ -20,8 +20,8 @@ internal static class LinkRoutes
 {
     public const string TokenExample = "ExampleExampleExampleExampleExampleExampleE";
 
-    private const string WithToken = $$"""{"token":"{{TokenExample}}"}""";
-    private const string WithPassword = $$"""{"token":"{{TokenExample}}","password":"secure_password_123"}""";
+    public const string WithToken = $$"""{"token":"{{TokenExample}}"}""";
+    public const string WithPassword = $$"""{"token":"{{TokenExample}}","password":"secure_password_123"}""";
 
     public static void MapLinks(this RouteGroupBuilder auth)
     {

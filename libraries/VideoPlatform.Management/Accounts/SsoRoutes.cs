@@ -4,7 +4,7 @@ namespace VideoPlatform.Management.Accounts;
 
 /// <param name="NonceVerifier">A secret of the client. The token's nonce must end with a dot and its SHA-256 in base64url.</param>
 /// <param name="AccessToken">Lets the platform read the claims that only the provider's UserInfo endpoint has.</param>
-/// <param name="Invitation">The token of an invitation, for a first sign-in.</param>
+/// <param name="Invitation">The token of an invitation, for a first sign-in, or of an offer to accept.</param>
 public sealed record SsoRequest(string? IdToken, string? NonceVerifier, string? AccessToken, string? Invitation);
 
 /// <summary>Routes of <c>/api/v1/auth/sso</c>, which take the result of an OpenID Connect code flow.</summary>
@@ -43,10 +43,9 @@ internal static class SsoRoutes
         HttpRequest http,
         IdTokenVerifier verifier,
         IdentityStore identities,
-        LinkStore links,
+        SsoAdmission admission,
         LoginIssuer issuer,
         IOptions<OidcOptions> oidc,
-        IOptions<AccountOptions> accounts,
         CancellationToken ct
     )
     {
@@ -69,6 +68,11 @@ internal static class SsoRoutes
             user = await identities.ApplyRoleAsync(user, role ?? Role.Viewer, claims.Lacks(claim) ? claim : null, ct);
         }
 
+        if (user is not null)
+        {
+            await admission.UpdateAsync(user, claims, request.Invitation, ct);
+        }
+
         if (mapsRoles && role is null)
         {
             var cause =
@@ -78,35 +82,13 @@ internal static class SsoRoutes
             return Problems.Forbidden.ToResult($"The identity provider gives you no role on this platform{cause}. Ask an admin.");
         }
 
-        if (user is not null)
+        if (user is null)
         {
-            return await issuer.BeginAsync(user, http, ct);
+            (user, refusal) = await admission.CreateAsync(claims, role, request.Invitation, ct);
         }
 
-        var email = claims.EmailBy(oidc.Value);
-        var invitation = request.Invitation is null ? null : await links.FindAsync(request.Invitation, ct);
-        refusal = request.Invitation is null
-            ? RefuseUninvited(email, oidc.Value.TrustEmails || claims.IsEmailVerified, role, accounts.Value)
-            : LinkRoutes.RefuseToJoin(invitation, accounts.Value);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        role = mapsRoles ? role : invitation?.Role ?? role;
-        var created = await identities.CreateUserAsync(claims.Identity, invitation?.Email ?? email!, role ?? Role.User, invitation, ct);
-        return created is { User: null, Refusal: AdmissionRefusal.EmailTaken }
-            ? Problems.EmailTaken.ToResult("An account has this address. Sign in to it, then connect single sign-on on the account page.")
-            : await issuer.BeginAsync(created, http, ct);
+        return user is null ? refusal! : await issuer.BeginAsync(user, http, ct);
     }
-
-    /// <summary>A provider can be open to the world, so it bypasses restricted registration only for those whom a role admits.</summary>
-    private static ProblemResult? RefuseUninvited(string? email, bool isVerified, Role? role, AccountOptions options) =>
-        role is null && options.Registration != RegistrationMode.Open ? Problems.RegistrationClosed.ToResult()
-        : !AddressRules.IsAddress(email) ? Problems.Forbidden.ToResult("The identity provider has sent no email address.")
-        : options.HasDomains && !isVerified
-            ? Problems.RegistrationClosed.ToResult("The identity provider has not verified your email address.")
-        : options.Refuse(email, isAdmin: role == Role.Admin);
 
     private static async Task<IResult> ConnectAsync(
         Caller caller,

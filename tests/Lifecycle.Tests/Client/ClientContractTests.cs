@@ -12,7 +12,7 @@ public sealed class ClientContractTests
 {
     /// <summary>Signing in and share links are for browsers. The rest has an equivalent with a method.</summary>
     private const string Omitted =
-        "^HEAD |/auth/(close|email|join|link|logins|password|share-link|sso)|/public/shared|[.]json$"
+        "^HEAD |/auth/(close|email|join|link|logins|offer/join|password|share-link|sso)|/public/shared|[.]json$"
         + "|/queue/stats|/videos/upload|/output/|^PUT /api/v1/webhooks";
 
     private readonly List<(string Name, JsonObject Operation)> _operations =

@@ -24,7 +24,6 @@ create table offers (
     playlist_id   uuid references playlists (id) on delete cascade,
     channel_id    text references channels (id) on delete cascade,
     email         text not null,
-    user_id       uuid references users (id) on delete cascade,   -- if the account was named by its id. No other can accept then
     role          text not null,
     created_by    uuid not null references users (id) on delete cascade,
     salt          uuid not null default gen_random_uuid(),        -- the link to pass on is derived from it and Accounts:Secret
@@ -38,12 +37,10 @@ create table offers (
     check (case when group_id is null then role in ('viewer', 'editor') else role in ('member', 'manager') end)
 );
 
-create unique index offers_address on offers (
-    lower(email), coalesce(group_id::text, video_id::text, playlist_id::text, channel_id), coalesce(user_id::text, ''));
+create unique index offers_address on offers (lower(email), coalesce(group_id::text, video_id::text, playlist_id::text, channel_id));
 create index offers_group on offers (group_id, id);
 create index offers_video on offers (video_id);
 create index offers_playlist on offers (playlist_id);
 create index offers_channel on offers (channel_id);
-create index offers_user on offers (user_id);
 create index offers_creator on offers (created_by);
 create index offers_due on offers (mail_due) where mail = 'pending';

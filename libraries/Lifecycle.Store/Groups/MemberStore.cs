@@ -1,0 +1,145 @@
+using Lifecycle.Store.Offers;
+
+namespace Lifecycle.Store.Groups;
+
+/// <param name="Email">Null if the reader must not learn it.</param>
+public sealed record GroupMember(
+    Guid UserId,
+    string? Email,
+    bool IsVerified,
+    string? DisplayName,
+    string Role,
+    bool IsBySso,
+    DateTimeOffset CreatedAt
+);
+
+/// <param name="Offer">Null if the address belongs to a member now.</param>
+public sealed record AddedAddress(bool WasMember, Offer? Offer);
+
+/// <summary>Stores who is in which group. An unverified address gets an offer instead.</summary>
+public sealed class MemberStore(LifecycleDatabase database)
+{
+    private const string IsVerified = "(u.verified_email = lower(u.email)) is true";
+
+    /// <summary>The newest accounts come first.</summary>
+    /// <param name="part">What the address or the display name must contain.</param>
+    public async Task<IReadOnlyList<GroupMember>> ListAsync(GroupEditor editor, string part, Guid? below, int most, CancellationToken ct) =>
+        await database.Source.ListAsync(
+            $"""
+            select u.id, shown.email, {IsVerified}, u.display_name, m.role, m.by_sso, m.created_at
+            from group_members m join users u on u.id = m.user_id,
+                lateral (select case when $2 or not m.hides_email then u.email end) shown (email)
+            where m.group_id = $1 and ($4::uuid is null or m.user_id < $4)
+                and strpos(lower(concat(shown.email, ' ', u.display_name)), lower($3)) > 0
+            order by m.user_id desc limit $5
+            """,
+            [editor.GroupId, editor.IsAdmin, part, below, most],
+            row => new GroupMember(
+                row.GetGuid(0),
+                row.GetNullable<string>(1),
+                row.GetBoolean(2),
+                row.GetNullable<string>(3),
+                row.GetString(4),
+                row.GetBoolean(5),
+                row.GetFieldValue<DateTimeOffset>(6)
+            ),
+            ct
+        );
+
+    /// <summary>Adds all addresses or none. Members keep their roles.</summary>
+    public async Task<(GroupOutcome Outcome, Dictionary<string, AddedAddress> Added)> AddAsync(
+        GroupEditor editor,
+        string[] emails,
+        string role,
+        CancellationToken ct
+    )
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (await LockedGroup.LockAsync(transaction, editor, ct) is not { } group)
+        {
+            return (GroupOutcome.UnknownGroup, []);
+        }
+
+        var people = await transaction.Connection.ListAsync(
+            $"""
+            select typed, u.id, {IsVerified}, m.role, m.by_sso is true
+            from unnest($2::text[]) typed left join users u on lower(u.email) = lower(typed) and u.closed_at is null
+            left join group_members m on m.group_id = $1 and m.user_id = u.id
+            """,
+            [editor.GroupId, emails],
+            row => (row.GetString(0), row.GetNullable<Guid>(1), row.GetBoolean(2), row.GetNullable<string>(3), row.GetBoolean(4)),
+            ct
+        );
+        Dictionary<string, AddedAddress> added = [];
+        foreach (var (email, userId, isVerified, held, isBySso) in people)
+        {
+            if (held is null ? isVerified : isBySso)
+            {
+                await group.SetAsync(userId, held ?? role, hidesEmail: false, ct);
+            }
+
+            added[email] = new(held is not null, held is null && !isVerified ? await group.OfferAsync(email, role, ct) : null);
+        }
+
+        if (await group.IsOverfullAsync(ct))
+        {
+            return (GroupOutcome.Full, []);
+        }
+
+        await transaction.CommitAsync(ct);
+        return (GroupOutcome.Done, added);
+    }
+
+    /// <summary>Adds an account, or changes its role. Ids are public, so a manager does not learn an address in this way.</summary>
+    public async Task<GroupOutcome> SetAsync(GroupEditor editor, Guid userId, string role, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (await LockedGroup.LockAsync(transaction, editor, ct) is not { } group)
+        {
+            return GroupOutcome.UnknownGroup;
+        }
+
+        if (!await transaction.Connection.ScalarAsync<bool>("select true from users where id = $1 and closed_at is null", [userId], ct))
+        {
+            return GroupOutcome.UnknownUser;
+        }
+
+        var held = await group.RoleOfAsync(userId, ct);
+        if (held == Group.Manager && role != held)
+        {
+            await group.ReplaceLinksAsync(ct);
+        }
+
+        await group.SetAsync(userId, role, hidesEmail: !editor.IsAdmin, ct);
+        if (held is null && await group.IsOverfullAsync(ct))
+        {
+            return GroupOutcome.Full;
+        }
+
+        await transaction.CommitAsync(ct);
+        return GroupOutcome.Done;
+    }
+
+    public async Task<GroupOutcome> RemoveAsync(GroupEditor editor, Guid userId, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (await LockedGroup.LockAsync(transaction, editor, ct) is not { } group)
+        {
+            return GroupOutcome.UnknownGroup;
+        }
+
+        if (await group.RoleOfAsync(userId, ct) is not { } held)
+        {
+            return GroupOutcome.UnknownUser;
+        }
+
+        if (held == Group.Manager)
+        {
+            await group.ReplaceLinksAsync(ct);
+        }
+
+        await group.RemoveAsync(userId, ct);
+        await transaction.CommitAsync(ct);
+        return GroupOutcome.Done;
+    }
+}

@@ -1,0 +1,132 @@
+using Lifecycle.Store.Database;
+using Lifecycle.Store.Offers;
+using Lifecycle.Tests.Access;
+using static Lifecycle.Tests.Access.AccessSteps;
+
+namespace Lifecycle.Tests.Groups;
+
+public sealed class OfferTests(SharedStore shared) : IClassFixture<SharedStore>
+{
+    private const string Unknown = "404 unknown-link";
+
+    [Fact]
+    public async Task A_link_that_was_passed_on_works_once_and_neither_verifies_nor_takes_over_an_account()
+    {
+        var group = await TestGroup.CreateAsync(await shared.HostAsync());
+        var pupil = await Person.UnverifiedAsync(group.Host);
+        var link = await group.OfferAsync(pupil.Email);
+        await group.JoinAsync(link, "409 email-taken");
+        await group.Manager.AcceptAsync(link, "403 forbidden");
+        await pupil.AcceptAsync(link[..^8] + "00000000", Unknown);
+
+        var uses = await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(_ => pupil.Http.TryAsync("POST auth/offer/accept", new { token = TokenOf(link) }))
+        );
+
+        Assert.Equal(["200", Unknown, Unknown, Unknown], uses.Select(use => use.Outcome).Order());
+        Assert.True(await group.MemberAsync(pupil) is { EmailVerified: false, Role: "member" });
+    }
+
+    [Fact]
+    public async Task A_link_ends_when_it_expires_is_withdrawn_or_a_manager_leaves()
+    {
+        var group = await TestGroup.CreateAsync(await shared.HostAsync());
+        var email = NewEmail();
+        var expired = await group.OfferAsync(email);
+        await shared.Store.ExecuteAsync("update offers set expires_at = now() where email = $1", email);
+        await group.JoinAsync(expired, Unknown);
+        var withdrawn = await group.OfferAsync(email);
+        await group.JoinAsync(expired, Unknown);
+        var offer = await group.Manager.Client.ListGroupOffersAsync(group.Id, Ct).SingleAsync(Ct);
+        await group.Manager.Client.WithdrawGroupOfferAsync(group.Id, offer.Id, Ct);
+        await group.JoinAsync(withdrawn, Unknown);
+
+        var seen = await group.OfferAsync(email);
+        await group.Admin.ExpectAsync($"DELETE {group.Path}/members/{group.Manager.Id}", null, "204");
+        await group.JoinAsync(seen, Unknown);
+        var login = await group.JoinAsync(
+            (await group.Admin.ExpectAsync($"GET {group.Path}/offers", null, "200")).GetProperty("offers")[0].Field("url"),
+            "200"
+        );
+        Assert.Equal("user", (await group.Host.MeAsync(login)).Field("role"));
+    }
+
+    [Fact]
+    public async Task Restricted_registration_lets_a_manager_bring_in_only_viewers_and_an_owner_no_one()
+    {
+        var group = await TestGroup.CreateAsync(await shared.HostAsync());
+        var (link, foreign) = (await group.OfferAsync(NewEmail()), await group.OfferAsync(NewEmail("other.example")));
+        var closed = group with { Host = await shared.HostAsync(("Accounts:Registration", "closed")) };
+        var inviting = group with
+        {
+            Host = await shared.HostAsync(("Accounts:Registration", "invite"), ("Accounts:EmailDomains", "example.com")),
+        };
+
+        await closed.JoinAsync(link, "403 registration-closed");
+        await inviting.JoinAsync(foreign, "403 registration-closed");
+        await inviting.JoinAsync(await MailGrantAsync(await Person.UnverifiedAsync(group.Host), NewEmail()), "403 registration-closed");
+        var login = await inviting.JoinAsync(link, "200");
+        Assert.Equal("viewer", (await group.Host.MeAsync(login)).Field("role"));
+        Assert.True(await group.MemberAsync(Person.Of(group.Host, login)) is { EmailVerified: false });
+    }
+
+    [Fact]
+    public async Task Only_the_mailed_link_verifies_an_address_which_gets_five_mails_a_day()
+    {
+        await using MailServer mail = new();
+        await using var host = await ApiHost.StartAsync(
+            shared.Store,
+            [.. mail.Settings, ("Accounts:PublicUrl", "https://video.example"), ("Accounts:EmailDomains", "example.com")]
+        );
+        var (group, email) = (await TestGroup.CreateAsync(host), NewEmail());
+        await group.JoinAsync(await group.OfferAsync(email), "403 registration-closed");
+        for (var more = 0; more < 5; more++)
+        {
+            var id = (await group.Admin.ExpectAsync("POST groups", new { name = $"Club {more}" }, "201")).Field("id");
+            await group.Admin.ExpectAsync($"PUT groups/{id}/members/{group.Manager.Id}", new { role = "manager" }, "204");
+            await (group with { Id = Guid.Parse(id) }).OfferAsync(email);
+        }
+
+        var last = NewEmail();
+        await group.OfferAsync(last);
+        await mail.LinkAsync(last);
+        Assert.Equal(5, await shared.Store.ScalarAsync<long>("select count(*) from offers where email = $1 and mail = 'sent'", email));
+
+        var pupil = Person.Of(host, await group.JoinAsync(await mail.LinkAsync(email), "200"));
+        Assert.True(await group.MemberAsync(pupil) is { EmailVerified: true });
+        Assert.Equal(6, await pupil.Client.ListAllGroupsAsync(ct: Ct).CountAsync(Ct));
+    }
+
+    [Fact]
+    public async Task An_offer_gives_a_grant_until_the_owner_changes_and_closing_an_account_removes_all_of_it()
+    {
+        const string Held = """
+            select concat_ws(' ', (select role from grants where user_id = $1), (select role from group_members where user_id = $1),
+                (select role from offers where email = $2))
+            """;
+        var group = await TestGroup.CreateAsync(await shared.HostAsync());
+        var (owner, pupil) = (await Person.UnverifiedAsync(group.Host), await Person.UnverifiedAsync(group.Host));
+        Assert.Equal("Zoo", (await pupil.AcceptAsync(await MailGrantAsync(owner, NewEmail()), "200")).Field("title"));
+        await pupil.AcceptAsync(await group.OfferAsync(pupil.Email), "200"); // a mail to another address has verified nothing
+        var lapsed = await MailGrantAsync(owner, pupil.Email);
+        await shared.Store.ExecuteAsync("update playlists set owner_id = $2 where owner_id = $1", owner.Id, group.Manager.Id);
+        await pupil.AcceptAsync(lapsed, Unknown);
+        Assert.Equal("editor member editor", await shared.Store.ScalarAsync<string>(Held, pupil.Id, pupil.Email));
+
+        await group.Admin.ExpectAsync($"DELETE users/{pupil.Id}", null, "204");
+        Assert.Equal("", await shared.Store.ScalarAsync<string>(Held, pupil.Id, pupil.Email));
+    }
+
+    /// <returns>The link of the mail that offers a new playlist.</returns>
+    private async Task<string> MailGrantAsync(Person owner, string email)
+    {
+        var host = await shared.HostAsync();
+        var playlist = Guid.Parse((await owner.Http.ExpectAsync("POST playlists", new { title = "Zoo" }, "201")).Field("id"));
+        await using var transaction = await host.Get<LifecycleDatabase>().BeginAsync(Ct);
+        await OfferStore.CreateAsync(transaction, OfferTarget.Playlist(playlist), email, "editor", owner.Id, sendsMail: true, Ct);
+        await transaction.CommitAsync(Ct);
+        var (_, token) = (await host.Get<OfferOutbox>().ClaimAsync(Ct))!.Value;
+        await host.Get<OfferOutbox>().FinishAsync(token, "sent", Ct);
+        return $"#{token}";
+    }
+}
