@@ -15,6 +15,7 @@ internal static class ActionRoutes
     {
         var web = app.MapGroup("/web").AddEndpointFilter(CheckTokenAsync).AddEndpointFilter(ActionResults.ShowRefusalsAsync);
         web.MapSessionActions();
+        web.MapOfferActions();
         var own = web.MapGroup("").RequireAuthorization();
         MapVideos(own);
         own.MapVideoBatch();
@@ -28,6 +29,7 @@ internal static class ActionRoutes
         own.MapAccountActions();
         own.MapCourseActions();
         own.MapUserActions();
+        own.MapGroupActions();
         own.MapSiteActions();
         own.MapRestreamActions();
         own.MapChannelActions();

@@ -161,6 +161,7 @@ if (document.querySelector('[data-whip]')) import('./studio/panel.ts');
 if (document.querySelector('[data-zone]')) import('./studio/zone.ts');
 if (document.querySelector('[data-live-status]')) import('./audience.ts');
 if (document.querySelector('[data-link]')) import('./link.ts');
+if (document.querySelector('[data-add-members]')) import('./groups.ts');
 if (document.querySelector('[data-shared]')) import('./shared.ts');
 if (document.querySelector('[data-unfinished]')) import('./unfinished.ts');
 if (document.querySelector('.entries')) import('./playlist.ts').then(({ preparePlaylists }) => preparePlaylists());

@@ -16,11 +16,15 @@ async function check(token: string) {
   show('form', false);
   show('[data-link-checking]', true);
   try {
-    const { email } = await post('/web/links/check', new FormData(all('form')[0] as HTMLFormElement));
+    const action = document.querySelector<HTMLElement>('[data-link]')?.dataset.link || '/web/links/check';
+    const { email, message, closed } = await post(action, new FormData(all('form')[0] as HTMLFormElement));
     fill('username', email);
     show('[data-link-code]', false);
     show(':is(form, [data-link-email])', true);
-    all('[type=password]')[0]?.focus();
+    for (const element of all('[data-link-message]')) element.textContent = message;
+    show('[data-link-join]', !closed);
+    show('[data-link-closed]', closed);
+    all('form:not([hidden]) [type=password]')[0]?.focus();
   } catch (failure) {
     show('[data-link-failed]', true);
     all('[data-link-failed] [role=alert]')[0].textContent = (failure as Error).message;

@@ -1,0 +1,62 @@
+using Microsoft.AspNetCore.Mvc;
+using VideoPlatform.Web.Api;
+
+namespace VideoPlatform.Web.Actions;
+
+/// <summary>The forms of <c>/web/accept</c>.</summary>
+internal static class OfferActions
+{
+    public static void MapOfferActions(this RouteGroupBuilder web)
+    {
+        web.MapPost("/offers/check", async (HttpContext context, PlatformApi api, [FromForm] string token) =>
+        {
+            var offered = await api.Client.InspectOfferAsync(token, context.RequestAborted);
+            var message = offered.Role switch
+            {
+                "member" => context.Say("You are invited to join the group {0}.", offered.Title),
+                "manager" => context.Say("You are invited to manage the group {0}.", offered.Title),
+                "editor" => context.Say("You are invited to edit {0}.", offered.Title),
+                _ => context.Say("You are invited to watch {0}.", offered.Title),
+            };
+            return Results.Json(
+                new
+                {
+                    message,
+                    email = offered.Email,
+                    closed = !offered.CanJoin,
+                }
+            );
+        });
+        web.MapPost("/offers/accept", async (HttpContext context, PlatformApi api, [FromForm] string token) =>
+                context.Done("Welcome.", PageOf(await api.Client.AcceptOfferAsync(token, context.RequestAborted)))
+            )
+            .RequireAuthorization();
+        web.MapPost("/offers/join", async (HttpContext context, PlatformApi api, [FromForm] string token, [FromForm] string password) =>
+        {
+            var page = PageOf(await api.Client.InspectOfferAsync(token, context.RequestAborted));
+            return context.SignIn(
+                await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/offer/join", new { token, password }),
+                page
+            );
+        });
+        web.MapPost(
+            "/offers/sign-in",
+            async (HttpContext context, PlatformApi api, [FromForm] string token, [FromForm] string username, [FromForm] string password) =>
+            {
+                var login = await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/login", new { email = username, password });
+
+                // A browser loads the page again only if more than the fragment differs.
+                return context.SignIn(login, $"/web/accept?visit={Guid.NewGuid():N}#{Uri.EscapeDataString(token)}");
+            }
+        );
+    }
+
+    private static string PageOf(Offered offered) =>
+        offered.Kind switch
+        {
+            "group" => $"/groups/{offered.Id}",
+            "video" => $"/watch/{offered.Id}",
+            "playlist" => $"/playlists/{offered.Id}",
+            _ => $"/channels/{offered.Id}",
+        };
+}
