@@ -19,6 +19,7 @@ RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or se
     ShareCommands.All(),
     CourseCommands.All(),
     ChannelCommands.All(),
+    GroupCommands.All(),
     JobCommands.All(),
     LibraryCommands.Export(),
     MailCommand.Test(),

@@ -1,0 +1,120 @@
+using System.Text;
+using VideoPlatform.Cli.Folders;
+
+namespace VideoPlatform.Cli.Commands;
+
+internal static class GroupCommands
+{
+    private static readonly Argument<string> _group = new("group") { Description = "The group's name or id" };
+    private static readonly Argument<string> _name = new("name") { Description = "1 to 100 characters" };
+    private static readonly Argument<string> _person = new("person") { Description = "An email address or an id" };
+    private static readonly Argument<string[]> _addresses = new("address")
+    {
+        Description = "Email addresses",
+        Arity = ArgumentArity.ZeroOrMore,
+    };
+    private static readonly Option<string> _file = new("--file") { Description = "A CSV or text file with addresses" };
+    private static readonly Option<string> _column = new("--column") { Description = "The heading or number of the column to read" };
+    private static readonly Option<string> _role = new("--role") { Description = "member or manager [default: member]" };
+
+    public static Command All()
+    {
+        var groups = CommandCall.Define("groups", "List and manage groups", [], ListAsync);
+        groups.Add(CommandCall.Define("list", "List your groups, or all as an admin", [], ListAsync));
+        groups.Add(CommandCall.Define("create", "Create a group", [_name], CreateAsync));
+        groups.Add(Changing("rename", "Rename a group", [_name], (call, id, ct) => call.Client.RenameGroupAsync(id, call.Get(_name), ct)));
+        groups.Add(Changing("delete", "Delete a group", [], (call, id, ct) => call.Client.DeleteGroupAsync(id, ct)));
+        groups.Add(CommandCall.Define("members", "List the members", [_group], ListMembersAsync));
+        groups.Add(CommandCall.Define("add", "Add or invite people", [_group, _addresses, _file, _column, _role], AddAsync));
+        groups.Add(
+            Changing("set", "Change a member's role, or add an account by its id", [_person, _role], async (call, id, ct) =>
+                await call.Client.SetGroupMemberAsync(id, await MemberAsync(call, id, ct), call.Get(_role) ?? "member", ct)
+            )
+        );
+        groups.Add(
+            Changing("remove", "Remove a member", [_person], async (call, id, ct) =>
+                await call.Client.RemoveGroupMemberAsync(id, await MemberAsync(call, id, ct), ct)
+            )
+        );
+        groups.Add(CommandCall.Define("offers", "List the open invitations with their links", [_group], ListOffersAsync));
+        groups.Add(Changing("withdraw", "Withdraw an invitation", [_person], WithdrawAsync));
+        return groups;
+    }
+
+    private static Command Changing(
+        string name,
+        string description,
+        Symbol[] inputs,
+        Func<CommandCall, Guid, CancellationToken, Task> change
+    ) => CommandCall.Define(name, description, [_group, .. inputs], async (call, ct) =>
+        {
+            var id = await GroupAsync(call, ct);
+            await change(call, id, ct);
+            call.Print.Result(new { id }, "Done.");
+        });
+
+    private static async Task ListAsync(CommandCall call, CancellationToken ct) =>
+        call.Print.Table(await call.Client.ListAllGroupsAsync(ct: ct).ToListAsync(ct), ["ID", "ROLE", "MEMBERS", "NAME"], group =>
+            [group.Id, group.Role, group.MemberCount, group.Name]
+        );
+
+    private static async Task CreateAsync(CommandCall call, CancellationToken ct)
+    {
+        var group = await call.Client.CreateGroupAsync(call.Get(_name), ct);
+        call.Print.Result(group, $"{group.Id}");
+    }
+
+    private static async Task ListMembersAsync(CommandCall call, CancellationToken ct)
+    {
+        var members = await call.Client.ListGroupMembersAsync(await GroupAsync(call, ct), ct: ct).ToListAsync(ct);
+        call.Print.Table(members, ["ID", "ROLE", "EMAIL", "NAME"], each => [each.UserId, each.Role, each.Email, each.DisplayName]);
+    }
+
+    private static async Task AddAsync(CommandCall call, CancellationToken ct)
+    {
+        var list = (call.Get(_file), call.Get(_addresses)) switch
+        {
+            ({ } path, []) => LocalFiles.ReadSmall(path),
+            (null, [_, ..] addresses) => Encoding.UTF8.GetBytes(string.Join('\n', addresses)),
+            _ => throw new ExitException(ExitStatus.Usage, "Give either addresses or --file."),
+        };
+        var lines = await call.Client.AddGroupMembersAsync(await GroupAsync(call, ct), list, call.Get(_role), call.Get(_column), ct);
+        call.Print.Table(lines, ["LINE", "OUTCOME", "TEXT", "LINK"], each => [each.Line, each.Outcome, each.Text, LinkOf(call, each.Url)]);
+        if (lines.Any(each => each.Outcome == "invalid"))
+        {
+            throw new ExitException(ExitStatus.Failed, "Some lines have no valid address. The others were applied.");
+        }
+    }
+
+    private static async Task ListOffersAsync(CommandCall call, CancellationToken ct)
+    {
+        var offers = await call.Client.ListGroupOffersAsync(await GroupAsync(call, ct), ct).ToListAsync(ct);
+        call.Print.Table(offers, ["EMAIL", "ROLE", "MAIL", "LINK"], each => [each.Email, each.Role, each.Mail, LinkOf(call, each.Url)]);
+    }
+
+    private static async Task WithdrawAsync(CommandCall call, Guid id, CancellationToken ct)
+    {
+        var offers = call.Client.ListGroupOffersAsync(id, ct);
+        await call.Client.WithdrawGroupOfferAsync(id, await FindAsync(call.Get(_person), offers, each => (each.Id, each.Email), ct), ct);
+    }
+
+    private static string? LinkOf(CommandCall call, string? url) =>
+        url is ['/', ..] ? call.Client.Endpoint.GetLeftPart(UriPartial.Authority) + url : url;
+
+    private static Task<Guid> GroupAsync(CommandCall call, CancellationToken ct) =>
+        FindAsync(call.Get(_group), call.Client.ListAllGroupsAsync(call.Get(_group), ct), each => (each.Id, each.Name), ct);
+
+    private static Task<Guid> MemberAsync(CommandCall call, Guid id, CancellationToken ct) =>
+        FindAsync(call.Get(_person), call.Client.ListGroupMembersAsync(id, call.Get(_person), ct), each => (each.UserId, each.Email), ct);
+
+    private static async Task<Guid> FindAsync<T>(
+        string text,
+        IAsyncEnumerable<T> all,
+        Func<T, (Guid Id, string? Name)> read,
+        CancellationToken ct
+    ) =>
+        Guid.TryParse(text, out var id) ? id
+        : await all.FirstOrDefaultAsync(each => text.Equals(read(each).Name, StringComparison.OrdinalIgnoreCase), ct) is { } found
+            ? read(found).Id
+        : throw new ExitException(ExitStatus.Failed, $"'{text}' was not found.");
+}
