@@ -91,7 +91,8 @@ internal static class MembersBench
             select id, owner_id, setweight(to_tsvector('simple', title), 'A') || array_to_tsvector(array['+' || privacy]) from videos;
             delete from unindexed_videos;
             insert into playlists (id, owner_id, title, indexed_title, words, video_ids)
-            select course, owner, subject, subject, to_tsvector('simple', subject), array_agg(id) from lectures group by course, owner, subject;
+            select course, owner, subject, subject, to_tsvector('simple', subject), array_agg(id)
+            from lectures group by course, owner, subject;
             insert into playlist_entries (playlist_id, video_id) select course, id from lectures;
             insert into grants (id, group_id, playlist_id, role) select gen_random_uuid(), id, id, 'viewer' from groups;
             insert into grants (id, group_id, video_id, role) select gen_random_uuid(), id, id, 'viewer' from groups;
