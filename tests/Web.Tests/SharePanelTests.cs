@@ -34,6 +34,14 @@ public sealed class SharePanelTests(Site site) : IClassFixture<Site>
     }
 
     [Fact]
+    public async Task An_invitation_without_a_mail_shows_its_link_and_own_groups_are_suggested()
+    {
+        site.Answer("/api/v1/groups", 200, $$"""{"groups":[{"id":"{{Other}}","name":"Choir"}]}""");
+        var offer = $$"""{"id":"{{Other}}","kind":"offer","role":"viewer","email":"a@b.example","mail":"none","url":"/web/accept#abc"}""";
+        Assert.Matches("(?s)<details open.*/web/accept#abc.*<option value=\"Choir\"", await OpenAsync("private", 200, Access(offer)));
+    }
+
+    [Fact]
     public async Task An_open_video_has_its_address_first_even_if_the_list_is_unavailable() =>
         Assert.Matches("(?s)Everyone with this link.*Who can watch.*could not be loaded", await OpenAsync("unlisted", 500, "{}"));
 

@@ -1,6 +1,6 @@
 namespace Lifecycle.Store.Sharing;
 
-/// <summary>Reads grants, and finds those whom an owner names. Names match only as a whole, so that no account can be searched for.</summary>
+/// <summary>Reads grants, and finds those whom an owner names. Names match only as a whole, so accounts cannot be searched.</summary>
 public sealed class GrantList(LifecycleDatabase database)
 {
     public async Task<List<GrantEntry>> ListAsync(GrantTarget target, CancellationToken ct)

@@ -1,3 +1,6 @@
+using Lifecycle.Store.Accounts;
+using Lifecycle.Store.Offers;
+
 namespace Lifecycle.Store.Sharing;
 
 public enum GrantOutcome
@@ -70,6 +73,32 @@ public sealed class GrantStore(LifecycleDatabase database)
         return (GrantOutcome.Saved, entry);
     }
 
+    /// <summary>Offers a role to an address that no account has verified, or changes the role of its offer.</summary>
+    public async Task<(GrantOutcome Outcome, Offer? Offer)> OfferAsync(
+        GrantTarget target,
+        string email,
+        GrantRole role,
+        Guid createdBy,
+        bool sendsMail,
+        CancellationToken ct
+    )
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (!await target.LockAsync(transaction, ct))
+        {
+            return (GrantOutcome.TargetChanged, null);
+        }
+
+        var offer = await OfferStore.CreateAsync(transaction, target.ForOffers, email, role.Name(), createdBy, sendsMail, ct);
+        if (await IsOverLimitAsync(transaction, target, ct))
+        {
+            return (GrantOutcome.TooMany, null);
+        }
+
+        await transaction.CommitAsync(ct);
+        return (GrantOutcome.Saved, offer);
+    }
+
     /// <returns>False if there is no such grant.</returns>
     public async Task<bool> RevokeAsync(GrantTarget target, Guid granteeId, CancellationToken ct)
     {
@@ -105,7 +134,7 @@ public sealed class GrantStore(LifecycleDatabase database)
         transaction.Connection.ScalarAsync<bool>(
             $"""
             select (select count(*) from grants where {target.Column} = $1)
-                + (select count(*) from offers where {target.Column} = $1 and expires_at > now()) > $2
+                + (select count(*) from offers o where o.{target.Column} = $1 and {OfferedRights.IsOpen}) > $2
             """,
             [target.Key, MaxPerTarget],
             ct

@@ -1,3 +1,5 @@
+using Lifecycle.Store.Offers;
+
 namespace Lifecycle.Store.Sharing;
 
 /// <summary>A kind of content that has grants. Its name leads to its table, its column, its routes and its audit actions.</summary>
@@ -18,6 +20,11 @@ public sealed class SharedKind
 public sealed record GrantTarget(SharedKind Kind, AccessResource Resource)
 {
     public Guid OwnerId => Resource.OwnerId!.Value;
+
+    public OfferTarget ForOffers =>
+        Key is not Guid id ? OfferTarget.Channel(Resource.Id!)
+        : Kind == SharedKind.Video ? OfferTarget.Video(id)
+        : OfferTarget.Playlist(id);
 
     internal string Column => $"{Kind.Name}_id";
 

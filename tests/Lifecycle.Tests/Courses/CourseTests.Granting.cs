@@ -126,13 +126,14 @@ public sealed partial class CourseTests
         var access = $"playlists/{course}/access";
         await _store.ExecuteAsync(
             """
-            with made as (insert into groups (id, name) select gen_random_uuid(), gen_random_uuid() from generate_series(2, $2) returning id)
+            with made as (
+                insert into groups (id, name) select gen_random_uuid(), gen_random_uuid() from generate_series(2, $2) returning id)
             insert into grants (id, playlist_id, group_id, role) select id, $1, id, 'viewer' from made
             """,
             course,
             GrantStore.MaxPerTarget
         );
-        string[] names = [await ClassOfMemberAsync(), await ClassOfMemberAsync(), await ClassOfMemberAsync()];
+        string[] names = [await ClassOfMemberAsync(), await ClassOfMemberAsync(), AccessSteps.NewEmail(), AccessSteps.NewEmail()];
 
         var tries = await Task.WhenAll(names.Select(to => _owner.Http.TryAsync($"POST {access}", new { to })));
         var admitted = Assert.Single(tries, each => each.Outcome != "409 too-many-grants");
