@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Localization;
 using VideoPlatform.ServiceDefaults;
 using VideoPlatform.Web.Actions;
 using VideoPlatform.Web.Api;
@@ -32,7 +33,7 @@ public static class WebClient
         builder.Services.AddValidatedOptions<WebOptions>(WebOptions.Section);
         builder.Services.AddPlatformApi().AddSessions().AddSingleton<OpenReports>();
         builder.AddSingleSignOn();
-        builder.Services.AddLocalization(options => options.ResourcesPath = "Texts");
+        builder.Services.AddSingleton<IStringLocalizer<UiTexts>, UiTexts>();
         builder.Services.AddRazorComponents();
         // Also with TLS: each page has other form and playback tokens, so that its length tells nothing about them (BREACH).
         builder.Services.AddResponseCompression(compression => compression.EnableForHttps = true);
@@ -43,6 +44,7 @@ public static class WebClient
         app.UseCorsRules("GET, HEAD", "", "/assets").UseCorsRules("GET, HEAD", "", EmbedCodes.Prefix);
         app.UseForwardedHeaders();
         app.UseResponseCompression();
+        app.Use(PageLanguage.ApplyAsync).Use(LanguageActions.AdoptAtSignInAsync);
         app.UseExceptionHandler(
             new ExceptionHandlerOptions
             {
@@ -64,6 +66,8 @@ public static class WebClient
         app.MapStaticAssets();
         app.MapRazorComponents<App>();
         app.MapActions();
+        app.MapLanguageActions();
+        app.MapScriptTexts();
         app.MapDefaultEndpoints();
         return app;
     }

@@ -1,8 +1,6 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.Extensions.Localization;
 using VideoPlatform.Web.Api;
-using VideoPlatform.Web.Components;
 
 namespace VideoPlatform.Web.Actions;
 
@@ -21,23 +19,20 @@ internal static class ActionResults
 
     /// <summary>Shows a failure at its form.</summary>
     public static IResult Fail(this HttpContext context, string message) =>
-        Answer(context, message, null, true, StatusCodes.Status409Conflict);
+        Answer(context, context.Say(message), null, true, StatusCodes.Status409Conflict);
 
     /// <summary>Shows a failure on another page.</summary>
     public static IResult Refuse(this HttpContext context, string message, string to) =>
-        Answer(context, message, to, true, StatusCodes.Status403Forbidden);
+        Answer(context, context.Say(message), to, true, StatusCodes.Status403Forbidden);
 
     /// <summary>Ends a form that makes something to keep: a key or a link.</summary>
     public static IResult Give(this HttpContext context, string secret) => Answer(context, secret, null, false, StatusCodes.Status200OK);
 
     /// <returns>One of the pages' texts, in the visitor's language.</returns>
-    public static string Say(this HttpContext context, string english, params object[] values)
-    {
-        var texts = context.RequestServices.GetRequiredService<IStringLocalizer<UiTexts>>();
-        return (values.Length == 0 ? texts[english] : texts[english, values]).Value;
-    }
+    public static string Say(this HttpContext context, string english, params object[] values) =>
+        values.Length == 0 ? PageLanguage.Current.Translate(english) : PageLanguage.Current.Say(english, values);
 
-    /// <summary>Answers a refusal by the API in its own words.</summary>
+    /// <summary>Answers a refusal by the API in the visitor's language.</summary>
     public static async ValueTask<object?> ShowRefusalsAsync(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)
     {
         try
@@ -46,7 +41,7 @@ internal static class ActionResults
         }
         catch (VideoPlatformException refusal)
         {
-            return Answer(invocation.HttpContext, refusal.Message, null, true, (int)refusal.Status);
+            return Answer(invocation.HttpContext, PageLanguage.Current.Explain(refusal), null, true, (int)refusal.Status);
         }
         catch (HttpRequestException)
         {
@@ -85,6 +80,12 @@ internal static class ActionResults
             MaxAge = TimeSpan.FromMinutes(1),
         };
         context.Response.Cookies.Append(MessageCookie, (isError ? "!" : " ") + message, cookie);
+        return context.Redirect(to);
+    }
+
+    /// <param name="to">A page of this site; null for the one with the form.</param>
+    public static IResult Redirect(this HttpContext context, string? to)
+    {
         var back = Uri.TryCreate(context.Request.Headers.Referer, UriKind.Absolute, out var page) ? page.PathAndQuery : "/";
         return Results.LocalRedirect(LocalOr(to ?? back, "/"));
     }

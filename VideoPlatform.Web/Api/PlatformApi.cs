@@ -23,16 +23,7 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         ShareHeader = "X-Share-Link";
 
     /// <summary>Without retries, because a visitor is waiting.</summary>
-    public VideoPlatformClient Client { get; } =
-        new(
-            http,
-            new()
-            {
-                Endpoint = new("http://upload-api"),
-                RetryFor = TimeSpan.Zero,
-                Prepare = request => Address(request, accessor.HttpContext),
-            }
-        );
+    public VideoPlatformClient Client { get; } = PlatformClients.Over(http, request => Address(request, accessor.HttpContext));
 
     private CancellationToken Aborted => accessor.HttpContext?.RequestAborted ?? CancellationToken.None;
 
@@ -160,6 +151,7 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         }
 
         request.ForwardClient(context);
+        request.Headers.AcceptLanguage.Add(new(PageLanguage.Current.Tag)); // for the mails that the request causes
         request.Headers.Referrer = new($"{context.Request.Scheme}://{context.Request.Host}/"); // the page that plays
         request.Headers.UserAgent.TryParseAdd(context.Request.Headers.UserAgent.ToString()); // names the login in the account's list
     }
@@ -167,7 +159,7 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
     private static string ServiceOf(string path) =>
         path.Split('/') switch
         {
-            ["", "api", "v1", "channels", _, "poster"] => "upload-api",
+            ["", "api", "v1", "channels", _, "poster" or "access", ..] => "upload-api",
             ["", "streams", ..] or ["", "api", "v1", "channels", ..] => "live-api",
             ["", "stream", ..] => "streaming-api",
             _ => path is NodesPath or StoredPath ? "storage-metadata" : "upload-api",

@@ -10,9 +10,15 @@ internal static class SessionCookie
 
     private static readonly TimeSpan _kept = TimeSpan.FromDays(30);
 
-    public static string? Read(HttpContext context) => context.Request.Cookies[Name] is { Length: > 0 } token ? token : null;
+    public static string? Read(HttpContext context) =>
+        (context.Items[Name] as string ?? context.Request.Cookies[Name]) is { Length: > 0 } token ? token : null;
 
-    public static void Write(HttpContext context, string token) =>
+    /// <summary>Whether this request has begun the session.</summary>
+    public static bool IsNew(HttpContext context) => context.Items.ContainsKey(Name);
+
+    public static void Write(HttpContext context, string token)
+    {
+        context.Items[Name] = token;
         context.Response.Cookies.Append(
             Name,
             token,
@@ -25,6 +31,7 @@ internal static class SessionCookie
                 IsEssential = true,
             }
         );
+    }
 
     public static void Delete(HttpContext context) => context.Response.Cookies.Delete(Name);
 }

@@ -1,9 +1,18 @@
+using static VideoPlatform.Web.Components.Marked;
+
 namespace VideoPlatform.Web.Components;
 
-/// <summary>Numbers as people read them.</summary>
+/// <summary>Numbers as people read them, in the language of the request. Not for styles or the values of fields.</summary>
 internal static class Format
 {
-    private static readonly string[] _units = ["B", "kB", "MB", "GB", "TB"];
+    private static readonly string[] _units = [Text("{0} B"), Text("{0} kB"), Text("{0} MB"), Text("{0} GB"), Text("{0} TB")];
+
+    public static string Number(double? value, string format = "") => PageLanguage.Current.Write(value, format);
+
+    public static string Count(double count) => Number(count, "N0");
+
+    // Translators: a .NET date format. d is the day, MMM the short month, MMMM the long one. Put words in single quotes.
+    public static string Day(DateOnly day) => PageLanguage.Current.Say("{0:d MMM}", day);
 
     /// <returns><c>4:05</c> or <c>1:04:05</c>.</returns>
     public static string Duration(double? seconds) =>
@@ -16,9 +25,10 @@ internal static class Format
         seconds switch
         {
             null => "",
-            < 10 => $"{seconds:0.0} s",
-            < 90 => $"{seconds:0} s",
-            _ => $"{seconds / 60:0} min",
+            < 10 => Say("{0} s", seconds, "0.0"),
+            < 90 => Say("{0} s", seconds, "0"),
+            < 7200 => Say("{0} min", seconds / 60, "0"),
+            _ => Say("{0} h", seconds / 3600, "#,0.#"),
         };
 
     public static string Bytes(long? bytes)
@@ -34,15 +44,15 @@ internal static class Format
             (value, unit) = (value / 1000, unit + 1);
         }
 
-        return unit < 2 ? $"{value:0} {_units[unit]}" : $"{value:0.#} {_units[unit]}";
+        return Say(_units[unit], value, unit < 2 ? "0" : "0.#");
     }
 
     public static string Bitrate(long? bitsPerSecond) =>
         bitsPerSecond switch
         {
             null => "",
-            >= 1_000_000 => $"{bitsPerSecond / 1e6:0.#} Mbit/s",
-            _ => $"{bitsPerSecond / 1000} kbit/s",
+            >= 1_000_000 => Say("{0} Mbit/s", bitsPerSecond / 1e6, "0.#"),
+            _ => Say("{0} kbit/s", bitsPerSecond / 1000, "0"),
         };
 
     /// <returns><c>H.264</c> for <c>h264</c>, <c>VP9</c> for <c>vp9</c>.</returns>
@@ -54,5 +64,7 @@ internal static class Format
             var other => other,
         };
 
-    public static string Percent(double share) => $"{Math.Clamp(share, 0, 1) * 100:0}%";
+    public static string Percent(double share) => Say("{0}%", Math.Clamp(share, 0, 1) * 100, "0");
+
+    private static string Say(string english, double? value, string format) => PageLanguage.Current.Say(english, Number(value, format));
 }

@@ -3,6 +3,7 @@ import { ask } from './ask.js';
 import './captions/elements.ts';
 import { forgetDraft } from './drafts.ts';
 import { showGiven } from './given.ts';
+import './languages.ts';
 import { refresh, watchParts, watchVideos } from './live.js';
 import { more, renew, restart, watchEnds } from './paging.js';
 import { post } from './post.js';

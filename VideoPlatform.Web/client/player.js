@@ -1,4 +1,5 @@
 // The player: hls.js behind a video element, media-chrome's controls around it.
+import './player/labels.ts';
 import 'hls-video-element';
 import 'media-chrome';
 import 'media-chrome/menu';

@@ -1,6 +1,7 @@
 using Lifecycle.Store.Database;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
+using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Accounts;
 
@@ -19,6 +20,7 @@ internal static class RequestActors
     private static AuditActor ActorOf(HttpContext context)
     {
         var address = context.Connection.RemoteIpAddress;
-        return new(Caller.Of(context.User)?.UserId, address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address);
+        var language = context.Request.Headers.AcceptLanguage.Count > 0 ? Catalogue.AcceptedBy(context.Request)?.Tag : null;
+        return new(Caller.Of(context.User)?.UserId, address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address, language);
     }
 }

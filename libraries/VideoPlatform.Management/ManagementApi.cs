@@ -15,6 +15,7 @@ using VideoPlatform.Management.Editing;
 using VideoPlatform.Management.Events;
 using VideoPlatform.Management.Groups;
 using VideoPlatform.Management.Jobs;
+using VideoPlatform.Management.Languages;
 using VideoPlatform.Management.Limiting;
 using VideoPlatform.Management.Moderation;
 using VideoPlatform.Management.Monitoring;
@@ -38,7 +39,7 @@ public static class ManagementApi
         services.AddGroups().AddOffers();
         services.AddEditing();
         services.AddModeration().AddUsage().AddAudit().AddSite();
-        services.AddChapters().AddAuthors().AddPlaylists().AddShareLinks().AddGrants();
+        services.AddChapters().AddAuthors().AddLanguages().AddPlaylists().AddShareLinks().AddGrants();
         services.AddBodies(AccountJson.Default, VideoJson.Default, PlaybackBodyJson.Default, JobBodyJson.Default, WebhookBodyJson.Default);
         return services
             .AddAccounts()
@@ -78,6 +79,7 @@ public static class ManagementApi
         routes.MapShareLinks();
         routes.MapGrants();
         routes.MapAuthors();
+        routes.MapLanguages();
         routes.MapCourses();
         routes.MapJobs();
         routes.MapModeration();

@@ -10,7 +10,7 @@ public sealed class BrandingTests(Site site) : IClassFixture<Site>
     public async Task Pages_show_a_change_as_text_and_keep_it_during_an_outage()
     {
         site.Answer("/api/v1/public/videos", 200, """{"videos":[]}""");
-        Assert.DoesNotContain("<footer", await OpenAsync("/"));
+        Assert.DoesNotContain("Imprint", await OpenAsync("/"));
 
         site.Answer("/api/v1/site", 200, """{"name":"<i>A","front_page_text":"<i>B","imprint_url":"https://school.example/i"}""");
         var html = await Poll.UntilAsync(() => OpenAsync("/"), page => page.Contains("<title>&lt;i&gt;A"), Timely.Within(10), "the name");

@@ -1,6 +1,7 @@
 using Bunit;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Localization;
 using VideoPlatform.Web.Api;
 using VideoPlatform.Web.Components;
 using VideoPlatform.Web.Components.Details;
@@ -15,7 +16,7 @@ public sealed class ComponentTests : BunitContext
 
     public ComponentTests()
     {
-        Services.AddPlatformApi().AddLocalization(options => options.ResourcesPath = "Texts");
+        Services.AddPlatformApi().AddSingleton<IStringLocalizer<UiTexts>, UiTexts>();
         ComponentFactories.AddStub<AntiforgeryToken>();
     }
 

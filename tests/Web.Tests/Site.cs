@@ -31,6 +31,9 @@ public sealed partial class Site : IAsyncLifetime
     /// <summary>The addresses of these requests, with their queries.</summary>
     public ConcurrentQueue<string> Addresses { get; } = [];
 
+    /// <summary>The tag in the cookie of the visitor's choice.</summary>
+    public string? Language { get; set; }
+
     /// <summary>These requests are only counted, because it depends on the time which page makes them.</summary>
     public int SiteReads { get; private set; }
 
@@ -73,11 +76,7 @@ public sealed partial class Site : IAsyncLifetime
     {
         using HttpRequestMessage request = new(HttpMethod.Get, path);
         request.Headers.Add("Accept", "text/html");
-        if (isSignedIn)
-        {
-            request.Headers.Add("Cookie", $"videoplatform-session={Session}");
-        }
-
+        request.Headers.Add("Cookie", $"videoplatform-language={Language}{(isSignedIn ? $"; videoplatform-session={Session}" : "")}");
         var response = await Http.SendAsync(request, Ct);
         return (response.StatusCode, await response.Content.ReadAsStringAsync(Ct), response);
     }
@@ -94,7 +93,7 @@ public sealed partial class Site : IAsyncLifetime
         {
             using HttpRequestMessage request = new(HttpMethod.Post, action);
             var cookie = response.Headers.GetValues("Set-Cookie").First().Split(';')[0];
-            request.Headers.Add("Cookie", $"videoplatform-session={Session}; {cookie}");
+            request.Headers.Add("Cookie", $"videoplatform-session={Session}; videoplatform-language={Language}; {cookie}");
             request.Headers.Add("Accept", accept);
             request.Headers.Referrer = new(Http.BaseAddress!, page);
             request.Content = new FormUrlEncodedContent([

@@ -16,14 +16,14 @@ public sealed class LinkStore(LifecycleDatabase database)
         var token = AccountLink.NewToken();
         var link = await transaction.Connection.FirstAsync(
             $"""
-            insert into account_links (id, kind, email, role, created_by, shown_hash, expires_at, mail_due)
-            values ($1, 'invitation', $2, $3, $4, $5, now() + $6, case when $7 then now() end)
+            insert into account_links (id, kind, email, role, created_by, shown_hash, expires_at, mail_due, language)
+            values ($1, 'invitation', $2, $3, $4, $5, now() + $6, case when $7 then now() end, $8::text)
             on conflict (lower(email)) where kind = 'invitation' do update set id = $1, email = $2, role = $3, created_by = $4,
                 shown_hash = $5, created_at = now(), expires_at = excluded.expires_at,
-                mail_due = excluded.mail_due, mailed_hash = null, mail_attempts = 0, mail_error = null
+                mail_due = excluded.mail_due, mailed_hash = null, mail_attempts = 0, mail_error = null, language = excluded.language
             returning {AccountLink.Columns}
             """,
-            [Guid.CreateVersion7(), email, role.Name(), adminId, AccountLink.HashOf(token), life, sendsMail],
+            [Guid.CreateVersion7(), email, role.Name(), adminId, AccountLink.HashOf(token), life, sendsMail, transaction.Actor?.Language],
             AccountLink.Map,
             ct
         );
@@ -73,13 +73,13 @@ public sealed class LinkStore(LifecycleDatabase database)
         var id = Guid.CreateVersion7();
         await transaction.Connection.ExecuteAsync(
             """
-            insert into account_links (id, kind, email, role, user_id, expires_at, mail_due)
+            insert into account_links (id, kind, email, role, user_id, expires_at, mail_due, language)
             select $1, $2, coalesce(u.email, $3), 'user', coalesce($4::uuid, u.id), now() + $5,
                 case when ($2 = 'reset' and u.password_hash <> '' and u.disabled_at is null) or ($2 <> 'reset' and u.id is null)
-                    then now() end
+                    then now() end, $6::text
             from (select) one left join users u on lower(u.email) = lower($3)
             """,
-            [id, AccountLink.NameOf(kind), email, userId, life],
+            [id, AccountLink.NameOf(kind), email, userId, life, transaction.Actor?.Language],
             ct
         );
         await transaction.AuditAsync("link.request", id, [("kind", AccountLink.NameOf(kind)), ("email", email)], ct);

@@ -4,7 +4,8 @@ namespace Lifecycle.Store.Database;
 
 /// <summary>Who sent a request, and from where.</summary>
 /// <param name="UserId">Null if the request is not authenticated.</param>
-public sealed record AuditActor(Guid? UserId, IPAddress? Address);
+/// <param name="Language">The tag of the language that the request accepts, for the mails that it causes.</param>
+public sealed record AuditActor(Guid? UserId, IPAddress? Address, string? Language = null);
 
 /// <summary>Returns the sender of the current request, or null outside a request.</summary>
 public delegate AuditActor? CurrentActor();

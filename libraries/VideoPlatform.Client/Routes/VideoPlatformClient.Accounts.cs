@@ -20,6 +20,12 @@ public sealed partial class VideoPlatformClient
     public Task<ProfileInfo> SetProfileAsync(ProfileInfo profile, CancellationToken ct = default) =>
         SendAsync<ProfileInfo>(new(Put, "/api/v1/profile", profile), ct);
 
+    public Task<LanguageChoice> GetLanguageAsync(CancellationToken ct = default) =>
+        SendAsync<LanguageChoice>(new(Get, LanguageChoice.Path), ct);
+
+    public Task<LanguageChoice> SetLanguageAsync(LanguageChoice choice, CancellationToken ct = default) =>
+        SendAsync<LanguageChoice>(new(Put, LanguageChoice.Path, choice), ct);
+
     public Task<UsageInfo> GetUsageAsync(string? owner = null, string? after = null, CancellationToken ct = default) =>
         SendAsync<UsageInfo>(new(Get, WithQuery("/api/v1/usage", new { owner, after })), ct);
 

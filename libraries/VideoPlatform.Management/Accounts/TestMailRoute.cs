@@ -1,5 +1,6 @@
 using Lifecycle.Store.Branding;
 using VideoPlatform.Management.Mail;
+using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Management.Accounts;
 
@@ -27,6 +28,7 @@ internal static class TestMailRoute
 
     private static async Task<IResult> SendAsync(
         TestMailRequest request,
+        HttpRequest http,
         MailSender sender,
         SiteStore site,
         IOptions<MailOptions> mail,
@@ -40,9 +42,10 @@ internal static class TestMailRoute
             return Problems.InvalidField.ToResult("to must be an email address.");
         }
 
-        var text = $"An admin has tested that {accounts.Value.PublicUrl} can send mail.{LinkMessage.SignatureOf(await site.GetAsync(ct))}";
+        var language = Catalogue.AcceptedBy(http) ?? Catalogue.English;
+        var text = language.Say("An admin has tested that {0} can send mail.", accounts.Value.PublicUrl) + LinkMessage.SignatureOf(await site.GetAsync(ct), language);
         var error = mail.Value.IsEnabled
-            ? (await sender.SendAsync(to, ("Test mail", text), _within, ct))?.Reason
+            ? (await sender.SendAsync(to, (language.Say("Test mail"), text), _within, ct))?.Reason
             : "No mail server is configured. Set Mail:Host.";
         return PlainJson.Answer(new TestMailBody(error is null, error), AccountJson.Default.TestMailBody);
     }

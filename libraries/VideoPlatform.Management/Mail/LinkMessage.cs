@@ -1,42 +1,43 @@
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Branding;
+using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Management.Mail;
 
 /// <summary>Writes the mail for a link. It contains no text from the request, so it is of no use to spammers.</summary>
 internal static class LinkMessage
 {
-    public static (string Subject, string Text) Create(IssuedLink issued, string publicUrl, SiteSettings settings)
+    public static (string Subject, string Text) Create(IssuedLink issued, string publicUrl, SiteSettings settings, Language language)
     {
         var site = settings.Name ?? new Uri(publicUrl).Host;
-        var (subject, purpose) = issued.Link.Kind switch
+        var (subject, request) = issued.Link.Kind switch
         {
-            LinkKind.Invitation => ($"Your invitation to {site}", "accept the invitation and create your account"),
-            LinkKind.Registration => ($"Create your account at {site}", "choose a password and create your account"),
-            LinkKind.Reset => ($"Reset your password at {site}", "choose a new password"),
-            _ => ($"Confirm your address at {site}", "make this the address of your account"),
+            LinkKind.Invitation => (language.Say("Your invitation to {0}", site), language.Say("Open this link to accept the invitation and create your account:")),
+            LinkKind.Registration => (language.Say("Create your account at {0}", site), language.Say("Open this link to choose a password and create your account:")),
+            LinkKind.Reset => (language.Say("Reset your password at {0}", site), language.Say("Open this link to choose a new password:")),
+            _ => (language.Say("Confirm your address at {0}", site), language.Say("Open this link to make this the address of your account:")),
         };
         var text = $"""
-            Open this link to {purpose}:
+            {request}
 
             {issued.UrlAt(publicUrl)}
 
-            It works once, until {issued.Link.ExpiresAt.UtcDateTime:d MMMM yyyy, HH:mm} UTC.
-            If you did not expect this mail, you can ignore it.
+            {language.Say("It works once, until {0:d MMMM yyyy, HH:mm} UTC.", issued.Link.ExpiresAt.UtcDateTime)}
+            {language.Say("If you did not expect this mail, you can ignore it.")}
             """;
-        return (subject, text + SignatureOf(settings));
+        return (subject, text + SignatureOf(settings, language));
     }
 
-    public static string SignatureOf(SiteSettings site)
+    public static string SignatureOf(SiteSettings site, Language language)
     {
-        (string Label, string? Value)[] lines =
+        (string? Text, string? Value)[] lines =
         [
-            ("", site.Name),
-            ("Imprint: ", site.ImprintUrl),
-            ("Privacy: ", site.PrivacyUrl),
-            ("Terms: ", site.TermsUrl),
+            (site.Name, site.Name),
+            (language.Say("Imprint: {0}", site.ImprintUrl), site.ImprintUrl),
+            (language.Say("Privacy: {0}", site.PrivacyUrl), site.PrivacyUrl),
+            (language.Say("Terms: {0}", site.TermsUrl), site.TermsUrl),
         ];
-        var text = string.Concat(lines.Where(line => line.Value is not null).Select(line => $"\n{line.Label}{line.Value}"));
+        var text = string.Concat(lines.Where(line => line.Value is not null).Select(line => $"\n{line.Text}"));
         return text.Length > 0 ? $"\n\n-- {text}" : "";
     }
 }

@@ -1,5 +1,6 @@
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Branding;
+using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Management.Mail;
 
@@ -10,6 +11,7 @@ public sealed partial class MailDispatcher(
     IOptions<AccountOptions> accounts,
     MailSender sender,
     SiteStore site,
+    LanguageStore languages,
     ILogger<MailDispatcher> logger
 )
 {
@@ -21,7 +23,8 @@ public sealed partial class MailDispatcher(
     {
         while (IsEnabled && await outbox.ClaimAsync(ct) is { } issued)
         {
-            var message = LinkMessage.Create(issued, accounts.Value.PublicUrl, await site.GetAsync(ct));
+            var language = Catalogue.Find(await languages.FindForLinkAsync(issued.Link.Id, ct)) ?? Catalogue.English;
+            var message = LinkMessage.Create(issued, accounts.Value.PublicUrl, await site.GetAsync(ct), language);
             var failure = await sender.SendAsync(issued.Link.Email, message, _sendWithin, ct);
             var error = failure?.Reason.Replace(issued.Token, "..."); // a spam filter's refusal can quote the link
             var retries = failure is { IsPermanent: false };

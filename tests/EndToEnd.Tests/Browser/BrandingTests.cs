@@ -16,7 +16,7 @@ public sealed class BrandingTests(Platform platform) : IAsyncDisposable
         );
         await Poll.UntilAsync(
             () => platform.Http.GetStringAsync("/sign-in", Ct),
-            page => !page.Contains("<footer"),
+            page => !page.Contains("Imprint"),
             Timely.Within(10),
             "the default"
         );

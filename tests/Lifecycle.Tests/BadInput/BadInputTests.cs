@@ -114,6 +114,8 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
             { "DELETE", "/api/v1/playlists/{playlistId}/videos/{videoId}" },
             { "GET", "/api/v1/profile" },
             { "PUT", "/api/v1/profile" },
+            { "GET", "/api/v1/profile/language" },
+            { "PUT", "/api/v1/profile/language" },
             { "GET", "/api/v1/public/authors/{userId}" },
             { "GET", "/api/v1/public/playlists/{playlistId}" },
             { "GET", "/api/v1/public/shared" },

@@ -1,0 +1,44 @@
+namespace VideoPlatform.Web.Languages;
+
+/// <summary>The language of the current request: the visitor's choice, which a cookie keeps, or else the browser's.</summary>
+internal static class PageLanguage
+{
+    private const string Cookie = "videoplatform-language";
+
+    private static readonly AsyncLocal<Language> _current = new();
+
+    public static Language Current => _current.Value ?? Catalogue.English;
+
+    public static Language? Find(string? tag) => Catalogue.Find(tag) ?? PseudoLocale.Find(tag);
+
+    public static Language? ChoiceOf(HttpContext context) => Find(context.Request.Cookies[Cookie]);
+
+    public static async Task ApplyAsync(HttpContext context, RequestDelegate next)
+    {
+        _current.Value = ChoiceOf(context) ?? Catalogue.AcceptedBy(context.Request) ?? Catalogue.English;
+        context.Response.OnStarting(() =>
+        {
+            if (context.Response.ContentType?.Split(';')[0] is "text/html" or "application/json")
+            {
+                context.Response.Headers.Append("Vary", "Accept-Language, Cookie");
+            }
+
+            return Task.CompletedTask;
+        });
+        await next(context);
+    }
+
+    /// <param name="language">Null leaves the choice to the browser.</param>
+    public static void Remember(HttpContext context, Language? language) =>
+        context.Response.Cookies.Append(
+            Cookie,
+            language?.Tag ?? "",
+            new()
+            {
+                HttpOnly = true,
+                SameSite = SameSiteMode.Lax,
+                Secure = context.Request.IsHttps,
+                MaxAge = TimeSpan.FromDays(language is null ? 0 : 365),
+            }
+        );
+}

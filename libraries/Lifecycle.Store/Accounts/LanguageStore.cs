@@ -1,0 +1,29 @@
+namespace Lifecycle.Store.Accounts;
+
+/// <summary>Keeps the language that an account has chosen, as a BCP 47 tag. Null means no choice.</summary>
+public sealed class LanguageStore(LifecycleDatabase database)
+{
+    public Task<string?> FindAsync(Guid userId, CancellationToken ct) =>
+        database.Source.ScalarAsync<string>("select language from users where id = $1", [userId], ct);
+
+    /// <summary>Finds the language for a link's mail: the recipient's, or else the request's, or else the sender's.</summary>
+    public Task<string?> FindForLinkAsync(Guid linkId, CancellationToken ct) =>
+        database.Source.ScalarAsync<string>(
+            """
+            select coalesce(
+                (select language from users where id = l.user_id), (select language from users where lower(email) = lower(l.email)),
+                l.language, (select language from users where id = l.created_by))
+            from account_links l where l.id = $1
+            """,
+            [linkId],
+            ct
+        );
+
+    public async Task SetAsync(Guid userId, string? language, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        await transaction.Connection.ExecuteAsync("update users set language = $2::text where id = $1", [userId, language], ct);
+        await transaction.AuditAsync("user.update", userId, [("language", language ?? "")], ct);
+        await transaction.CommitAsync(ct);
+    }
+}
