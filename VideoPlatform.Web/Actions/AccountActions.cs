@@ -70,7 +70,7 @@ internal static class AccountActions
         own.MapPost("/account/signing-keys", async (HttpContext context, PlatformApi api, [FromForm] string name) =>
         {
             var key = await api.SendAsync<SigningKeyInfo>(HttpMethod.Post, "/api/v1/signing-keys", new { name });
-            return context.Give($"Key id: {key.Id}\n{key.PrivateKey}");
+            return context.Give($"{context.Say("Key id: {0}", key.Id)}\n{key.PrivateKey}");
         });
         own.MapPost("/account/signing-keys/{id}/revoke", async (HttpContext context, PlatformApi api, string id) =>
         {

@@ -43,17 +43,17 @@ internal static class VideoBatch
         var done = context.Say(
             action switch
             {
-                "delete" => Text("{0} deleted."),
-                "restore" => Text("{0} restored."),
-                "public" => Text("{0} now public."),
-                "unlisted" => Text("{0} now unlisted."),
-                "internal" => Text("{0} now internal."),
-                _ => Text("{0} now private."),
+                "delete" => Text("{0} deleted.|{0} deleted."),
+                "restore" => Text("{0} restored.|{0} restored."),
+                "public" => Text("{0} now public.|{0} now public."),
+                "unlisted" => Text("{0} now unlisted.|{0} now unlisted."),
+                "internal" => Text("{0} now internal.|{0} now internal."),
+                _ => Text("{0} now private.|{0} now private."),
             },
             results.Count - refused.Count
         );
         return context.Done(
-            refused.Count == 0 ? done : $"{done} {context.Say("{0} refused: {1}", refused.Count, refused[0].Detail ?? "")}"
+            refused.Count == 0 ? done : $"{done} {context.Say("{0} refused: {1}|{0} refused: {1}", refused.Count, context.Say(refused[0].Detail ?? ""))}"
         );
     }
 }

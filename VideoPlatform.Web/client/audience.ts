@@ -32,7 +32,7 @@ async function poll(): Promise<void> {
 
   const status: Status = await response.json();
   const count = screen.querySelector('[data-viewers]');
-  if (count) count.textContent = t('{0} watching', status.viewers);
+  if (count) count.textContent = t('{0} watching|{0} watching', status.viewers);
   const announcement = `${status.title} ${status.startTime}`;
   announced ??= announcement;
   const isSameStream = status.streamId === screen.dataset.stream;

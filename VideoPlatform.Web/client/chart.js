@@ -19,7 +19,7 @@ function draw() {
   figure.querySelector('[data-highest]').textContent = highest;
   const time = figure.querySelector('time');
   time.dateTime = new Date(begin).toISOString();
-  time.textContent = new Date(begin).toLocaleTimeString([], { timeStyle: 'short' });
+  time.textContent = new Date(begin).toLocaleTimeString(document.documentElement.lang, { timeStyle: 'short' });
   figure.hidden = samples.length < 2;
 }
 

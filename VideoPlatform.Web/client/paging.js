@@ -36,7 +36,7 @@ async function add(link) {
   const rows = found.rows.filter(row => !row.dataset.key || !known.has(row.dataset.key));
   list.append(...rows);
   list.isLong = link.isLong = true; // a refresh of the page, which has the first rows alone, leaves the others
-  announce(t('{0} more', rows.length));
+  announce(t('{0} more|{0} more', rows.length));
   watchVideos();
   link.hidden = !found.next;
   if (!found.next) return true;

@@ -19,9 +19,9 @@ export function countChosen(): void {
   const [form, count] = [document.getElementById('chosen'), chosen().length];
   form?.querySelector('output')?.replaceChildren(t('{0} selected|{0} selected', count));
   for (const button of form?.querySelectorAll<HTMLElement>('[data-audience]') ?? []) {
-    button.dataset.confirm = count > 1 ? `${t('Change who can watch {0} videos?', count)} ${button.dataset.audience}` : '';
+    button.dataset.confirm = count > 1 ? `${t('Change who can watch {0} video?|Change who can watch {0} videos?', count)} ${button.dataset.audience}` : '';
   }
-  form?.querySelector('[value=delete]')?.setAttribute('data-confirm', count > 1 ? t('Delete {0} videos?', count) : '');
+  form?.querySelector('[value=delete]')?.setAttribute('data-confirm', count > 1 ? t('Delete {0} video?|Delete {0} videos?', count) : '');
 }
 
 export function chooseNone(): void {
@@ -36,7 +36,7 @@ export async function chooseAll(form: HTMLFormElement): Promise<void> {
   form.ariaBusy = 'true';
   try {
     for (let link = nextPage(); link && !isTooLong(); link = nextPage()) {
-      form.querySelector('output')?.replaceChildren(t('{0} loaded', boxes().length));
+      form.querySelector('output')?.replaceChildren(t('{0} loaded|{0} loaded', boxes().length));
       const [isLoaded] = await Promise.all([more(link), new Promise(resolve => setTimeout(resolve, pauseMilliseconds))]);
       if (!isLoaded || location.href !== address) return;
     }

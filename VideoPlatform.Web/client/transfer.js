@@ -1,7 +1,7 @@
 // Sends a file by tus, with a token that can do nothing but this one upload. Continues by itself after what passes: a lost network, a
 // server that restarts, a limit.
 import { Upload } from 'tus-js-client';
-import { t } from './texts.js';
+import { t, translated } from './texts.js';
 
 const endpoint = new URL('/files', location.origin).href; // on this origin, whatever the platform calls itself
 const passing = ['offset-conflict', 'upload-locked', 'too-many-requests'];
@@ -54,11 +54,12 @@ export function transfer(file, kept, on) {
     const code = problem.type?.split(':').pop();
     // The browser reports a changed file like a lost network.
     const isReadable = await file.slice(0, 1).arrayBuffer().then(() => true, () => false);
+    const reason = await translated(problem.detail ?? problem.title);
     if (isPaused) return;
     if (!isReadable) return on.failed(t('The file was moved or changed. Choose it again.'));
     const isPassing = passing.includes(code) || (status >= 500 && status !== 507) || (!code && [0, 423, 429].includes(status));
-    if (!isPassing) return on.failed(problem.detail ?? problem.title ?? t('The server answered {0}.', status), status);
-    on.waiting(problem.detail ?? problem.title);
+    if (!isPassing) return on.failed(reason ?? t('The server answered {0}.', status), status);
+    on.waiting(reason);
     const seconds = Math.max(+(response?.getHeader('Retry-After') ?? 0), 2 ** failures++);
     timer = setTimeout(begin, 1000 * Math.min(seconds, longestWaitSeconds));
     addEventListener('online', begin);

@@ -2,7 +2,7 @@
 import { ask } from './ask.js';
 import { follow, tell } from './live.js';
 import { post } from './post.js';
-import { t } from './texts.js';
+import { t, translated } from './texts.js';
 import { announce } from './toast.js';
 import { discard, transfer } from './transfer.js';
 import { size, span } from './units.js';
@@ -193,14 +193,14 @@ export class UploadRow {
     const onStatus = async ({ state, progress }) => {
       if (state === 'PROCESSING') {
         tell(this.processingBar, progress ?? this.processingBar.value);
-        this.say('processing', `${Math.floor(100 * this.processingBar.value)} %`);
+        this.say('processing', t('{0} %', Math.floor(100 * this.processingBar.value)));
       } else if (state === 'READY') this.ready();
       else if (state === 'FAILED') {
         const status = await fetch(`/video/${this.videoId}/status?token=${this.token}`).then(response => response.json()).catch(() => ({}));
         this.say('processing', t('Failed'));
         deselect(this.element);
         // Another attempt helps against everything but the file itself.
-        this.fail(status.reason ?? t('The video could not be processed.'), status.category === 'media' ? null : () => this.retry());
+        this.fail((await translated(status.reason)) ?? t('The video could not be processed.'), status.category === 'media' ? null : () => this.retry());
       }
     };
     this.unfollow = follow(this.videoId, onStatus, this.token);

@@ -137,11 +137,11 @@ function summarize() {
   const [bytes, sent, rate] = [sum(row => row.size), sum(row => row.sent), sum(row => (row.state === 'sending' ? row.rate : 0))];
   const stored = all.filter(row => row.videoId).length;
   const left = rate > 0 ? ` · ${size(rate)}/s · ${t('{0} left', span((bytes - sent) / rate))}` : '';
-  total.querySelector('strong').textContent = t('{0} of {1} uploaded', stored, all.length) + left;
+  total.querySelector('strong').textContent = t('{0} of {1} uploaded|{0} of {1} uploaded', stored, all.length) + left;
   total.querySelector('progress').value = sent / (bytes || 1);
   pauseAll.hidden = !all.some(row => row.isOpen || row.state === 'paused');
   pauseAll.textContent = all.some(row => row.isOpen) ? t('Pause all') : t('Resume all');
-  if (stored > told) announce(t('{0} of {1} uploaded', stored, all.length));
+  if (stored > told) announce(t('{0} of {1} uploaded|{0} of {1} uploaded', stored, all.length));
   told = stored;
 }
 

@@ -68,7 +68,7 @@ export function start(root: HTMLElement): void {
     const words = folded(search.value);
     shown = rows.filter(row => row.words.includes(words));
     list.replaceChildren(...shown.map(row => row.item));
-    status.textContent = !shown.length ? t('Nothing found') : words ? t('{0} found', shown.length) : '';
+    status.textContent = !shown.length ? t('Nothing found') : words ? t('{0} found|{0} found', shown.length) : '';
     makeTabStop(shown[0]);
     follow();
   }

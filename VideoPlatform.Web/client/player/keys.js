@@ -36,7 +36,7 @@ export function keys(player, video, hint, toggleStatistics, openCaptionStyle) {
   const rate = value => {
     if (!value) return;
     ask('playbackrate', value);
-    hint('', `${value}×`);
+    hint('', `${value.toLocaleString(document.documentElement.lang)}×`);
   };
   const toggles = {
     ' ': () => ask(video.paused ? 'play' : 'pause'),
