@@ -63,9 +63,8 @@ public sealed partial class Language
         var forms = translated ?? english.Split('|');
         var count = long.TryParse($"{values[0]}", CultureInfo.InvariantCulture, out var whole) ? whole : 2; // a fraction takes a plural
         var form = translated is not null ? FormOf(count) : Convert.ToInt32(count != 1);
-        return Placeholder.Replace(
-            forms[Math.Clamp(form, 0, forms.Count - 1)],
-            place => Write(values.ElementAtOrDefault(place.Groups["index"].Value[0] - '0'), place.Groups["format"].Value)
+        return Placeholder.Replace(forms[Math.Clamp(form, 0, forms.Count - 1)], place =>
+            Write(values.ElementAtOrDefault(place.Groups["index"].Value[0] - '0'), place.Groups["format"].Value)
         );
     }
 

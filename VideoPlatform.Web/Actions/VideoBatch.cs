@@ -53,7 +53,9 @@ internal static class VideoBatch
             results.Count - refused.Count
         );
         return context.Done(
-            refused.Count == 0 ? done : $"{done} {context.Say("{0} refused: {1}|{0} refused: {1}", refused.Count, context.Say(refused[0].Detail ?? ""))}"
+            refused.Count == 0
+                ? done
+                : $"{done} {context.Say("{0} refused: {1}|{0} refused: {1}", refused.Count, context.Say(refused[0].Detail ?? ""))}"
         );
     }
 }

@@ -12,7 +12,7 @@ internal static class Format
     public static string Count(double count) => Number(count, "N0");
 
     // Translators: a .NET date format. d is the day, MMM the short month, MMMM the long one. Put words in single quotes.
-    public static string Day(DateOnly day) => PageLanguage.Current.Say("{0:d MMM}", day);
+    public static string Day(DateOnly? day) => PageLanguage.Current.Say("{0:d MMM}", day);
 
     /// <returns><c>4:05</c> or <c>1:04:05</c>.</returns>
     public static string Duration(double? seconds) =>

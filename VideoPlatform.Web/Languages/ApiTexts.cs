@@ -108,7 +108,7 @@ internal static partial class ApiTexts
     [GeneratedRegex(@"^([0-9]{1,3}(,[0-9]{3}){1,6}|[0-9]{1,18}\.[0-9]{1,4}|[1-9][0-9]{4,18})\z", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Number();
 
-    [GeneratedRegex(@"[a-z] [a-z]", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"[a-z] [a-z]|^an? |\. ", RegexOptions.None, 1000)]
     private static partial Regex Words();
 
     [GeneratedRegex(@"(?<=\.) ", RegexOptions.None, 1000)]

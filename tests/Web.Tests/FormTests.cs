@@ -69,8 +69,14 @@ public sealed class FormTests(Site site) : IClassFixture<Site>
 
         using var answer = await PostAsync(form, fields);
 
-        Assert.Equal([$"/api/v1/auth/{route}", "/api/v1/auth/login"], site.Asked.TakeLast(2).Select(asked => asked.Path));
-        Assert.Equal("""{"email":"ada@example.com","password":"new"}""", site.Asked.Last().Body);
+        Assert.Equal(
+            [$"/api/v1/auth/{route}", "/api/v1/auth/login"],
+            site.Asked.Where(each => each.Path != LanguageChoice.Path).TakeLast(2).Select(asked => asked.Path)
+        );
+        Assert.Equal(
+            """{"email":"ada@example.com","password":"new"}""",
+            site.Asked.Where(each => each.Path != LanguageChoice.Path).Last().Body
+        );
         Assert.StartsWith("videoplatform-session=new-token;", SessionCookieOf(answer), StringComparison.Ordinal);
     }
 

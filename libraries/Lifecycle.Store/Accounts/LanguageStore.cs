@@ -6,16 +6,17 @@ public sealed class LanguageStore(LifecycleDatabase database)
     public Task<string?> FindAsync(Guid userId, CancellationToken ct) =>
         database.Source.ScalarAsync<string>("select language from users where id = $1", [userId], ct);
 
-    /// <summary>Finds the language for a link's mail: the recipient's, or else the request's, or else the sender's.</summary>
-    public Task<string?> FindForLinkAsync(Guid linkId, CancellationToken ct) =>
+    /// <summary>Finds the language for the mail of a link or an offer: the recipient's, else the request's, else the sender's.</summary>
+    public Task<string?> FindForMailAsync(Guid id, CancellationToken ct) =>
         database.Source.ScalarAsync<string>(
             """
             select coalesce(
                 (select language from users where id = l.user_id), (select language from users where lower(email) = lower(l.email)),
                 l.language, (select language from users where id = l.created_by))
-            from account_links l where l.id = $1
+            from (select user_id, email, language, created_by from account_links where id = $1
+                union all select null, email, language, created_by from offers where id = $1) l
             """,
-            [linkId],
+            [id],
             ct
         );
 

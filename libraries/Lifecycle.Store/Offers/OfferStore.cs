@@ -27,14 +27,14 @@ public sealed class OfferStore(LifecycleDatabase database)
         );
         var offer = await transaction.Connection.FirstAsync(
             $"""
-            insert into offers as o (id, {target.Column}, email, role, created_by, mail, expires_at)
-            values ($1, $2, $3, $4, $5, $6, now() + $7)
+            insert into offers as o (id, {target.Column}, email, role, created_by, mail, expires_at, language)
+            values ($1, $2, $3, $4, $5, $6, now() + $7, $8::text)
             on conflict (lower(email), coalesce(group_id::text, video_id::text, playlist_id::text, channel_id))
-            do update set role = $4, created_by = $5, expires_at = excluded.expires_at,
+            do update set role = $4, created_by = $5, expires_at = excluded.expires_at, language = excluded.language,
                 mail = case when o.mail = 'sent' then o.mail else $6 end
             returning {Offer.Columns}
             """,
-            [Guid.CreateVersion7(), target.Id, email, role, createdBy, sendsMail ? "pending" : "none", _life],
+            [Guid.CreateVersion7(), target.Id, email, role, createdBy, sendsMail ? "pending" : "none", _life, transaction.Actor?.Language],
             Offer.Map,
             ct
         );

@@ -43,7 +43,9 @@ internal static class TestMailRoute
         }
 
         var language = Catalogue.AcceptedBy(http) ?? Catalogue.English;
-        var text = language.Say("An admin has tested that {0} can send mail.", accounts.Value.PublicUrl) + LinkMessage.SignatureOf(await site.GetAsync(ct), language);
+        var text =
+            language.Say("An admin has tested that {0} can send mail.", accounts.Value.PublicUrl)
+            + LinkMessage.SignatureOf(await site.GetAsync(ct), language);
         var error = mail.Value.IsEnabled
             ? (await sender.SendAsync(to, (language.Say("Test mail"), text), _within, ct))?.Reason
             : "No mail server is configured. Set Mail:Host.";

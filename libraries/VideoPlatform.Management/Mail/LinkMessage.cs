@@ -12,21 +12,32 @@ internal static class LinkMessage
         var site = settings.Name ?? new Uri(publicUrl).Host;
         var (subject, request) = issued.Link.Kind switch
         {
-            LinkKind.Invitation => (language.Say("Your invitation to {0}", site), language.Say("Open this link to accept the invitation and create your account:")),
-            LinkKind.Registration => (language.Say("Create your account at {0}", site), language.Say("Open this link to choose a password and create your account:")),
+            LinkKind.Invitation => (
+                language.Say("Your invitation to {0}", site),
+                language.Say("Open this link to accept the invitation and create your account:")
+            ),
+            LinkKind.Registration => (
+                language.Say("Create your account at {0}", site),
+                language.Say("Open this link to choose a password and create your account:")
+            ),
             LinkKind.Reset => (language.Say("Reset your password at {0}", site), language.Say("Open this link to choose a new password:")),
-            _ => (language.Say("Confirm your address at {0}", site), language.Say("Open this link to make this the address of your account:")),
+            _ => (
+                language.Say("Confirm your address at {0}", site),
+                language.Say("Open this link to make this the address of your account:")
+            ),
         };
-        var text = $"""
+        return (subject, BodyOf(request, issued.UrlAt(publicUrl), issued.Link.ExpiresAt, language) + SignatureOf(settings, language));
+    }
+
+    public static string BodyOf(string request, string url, DateTimeOffset expiresAt, Language language) =>
+        $"""
             {request}
 
-            {issued.UrlAt(publicUrl)}
+            {url}
 
-            {language.Say("It works once, until {0:d MMMM yyyy, HH:mm} UTC.", issued.Link.ExpiresAt.UtcDateTime)}
+            {language.Say("It works once, until {0:d MMMM yyyy, HH:mm} UTC.", expiresAt.UtcDateTime)}
             {language.Say("If you did not expect this mail, you can ignore it.")}
             """;
-        return (subject, text + SignatureOf(settings, language));
-    }
 
     public static string SignatureOf(SiteSettings site, Language language)
     {

@@ -3,6 +3,7 @@ using Lifecycle.Store.Branding;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Offers;
 using VideoPlatform.Management.Mail;
+using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Management.Offers;
 
@@ -12,6 +13,7 @@ internal sealed partial class OfferMailer(
     OfferLinks links,
     MailSender sender,
     SiteStore site,
+    LanguageStore languages,
     RateBuckets buckets,
     Credentials credentials,
     IOptions<AccountOptions> accounts,
@@ -68,7 +70,8 @@ internal sealed partial class OfferMailer(
 
     private async Task<string> SendAsync(Offer offer, string token, CancellationToken ct)
     {
-        var message = Write(offer, token, await site.GetAsync(ct));
+        var language = Catalogue.Find(await languages.FindForMailAsync(offer.Id, ct)) ?? Catalogue.English;
+        var message = Write(offer, token, await site.GetAsync(ct), language);
         if (await sender.SendAsync(offer.Email, message, MailOutbox.Lease / 4, ct) is not { } failure)
         {
             return "sent";
@@ -80,22 +83,14 @@ internal sealed partial class OfferMailer(
     }
 
     /// <summary>Names a group, because only admins choose that name. A title would be of use to spammers.</summary>
-    private (string Subject, string Text) Write(Offer offer, string token, SiteSettings settings)
+    private (string Subject, string Text) Write(Offer offer, string token, SiteSettings settings, Language language)
     {
         var name = settings.Name ?? new Uri(accounts.Value.PublicUrl).Host;
-        var text = $"""
-            {(
-                offer.Target.IsGroup
-                    ? $"Open this link to join the group {offer.Title}:"
-                    : "Open this link to see what was shared with you:"
-            )}
-
-            {links.UrlOf(token)}
-
-            It works once, until {offer.ExpiresAt.UtcDateTime:d MMMM yyyy, HH:mm} UTC.
-            If you did not expect this mail, you can ignore it.
-            """;
-        return ($"Your invitation to {name}", text + LinkMessage.SignatureOf(settings));
+        var request = offer.Target.IsGroup
+            ? language.Say("Open this link to join the group {0}:", offer.Title)
+            : language.Say("Open this link to see what was shared with you:");
+        var text = LinkMessage.BodyOf(request, links.UrlOf(token), offer.ExpiresAt, language);
+        return (language.Say("Your invitation to {0}", name), text + LinkMessage.SignatureOf(settings, language));
     }
 
     private static partial class Log

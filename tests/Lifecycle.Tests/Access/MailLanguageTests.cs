@@ -35,6 +35,13 @@ public sealed class MailLanguageTests(SharedStore shared) : IClassFixture<Shared
         await own.ExpectAsync("POST invitations", new { email = second }, "201");
         await ExpectMailAsync(second, "es");
 
+        var group = (await own.ExpectAsync("POST groups", new { name = "7b" }, "201")).GetProperty("id");
+        var pupil = NewEmail();
+        using StringContent list = new(pupil);
+        using var added = await own.PostAsync($"/api/v1/groups/{group}/members", list, Ct);
+        added.EnsureSuccessStatusCode();
+        await ExpectMailAsync(pupil, "es");
+
         async Task ExpectMailAsync(string to, string tag)
         {
             await mail.LinkAsync(to);

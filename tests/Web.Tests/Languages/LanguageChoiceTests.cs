@@ -43,7 +43,10 @@ public sealed class LanguageChoiceTests(Site site) : IClassFixture<Site>
     public async Task Without_the_token_of_a_page_only_the_cookie_changes(string session)
     {
         site.Asked.Clear();
-        using HttpRequestMessage request = new(HttpMethod.Post, "/web/language") { Content = new FormUrlEncodedContent([new("tag", "de")]) };
+        using HttpRequestMessage request = new(HttpMethod.Post, "/web/language")
+        {
+            Content = new FormUrlEncodedContent([new("tag", "de")]),
+        };
         request.Headers.Add("Cookie", $"videoplatform-session={session}");
         using var response = await site.Http.SendAsync(request, Ct);
         Assert.Contains("videoplatform-language=de", $"{response.Headers}");

@@ -34,7 +34,9 @@ internal static partial class TextTemplate
             .GroupBy(use => use.Text, StringComparer.Ordinal)
             .OrderBy(uses => uses.Key, StringComparer.Ordinal)
             .Select(uses =>
-                Comment("#.", uses.Select(use => use.Note)) + Comment("#:", uses.Select(use => Path.GetFileName(use.File))) + Entry(uses.Key)
+                Comment("#.", uses.Select(use => use.Note))
+                + Comment("#:", uses.Select(use => Path.GetFileName(use.File)))
+                + Entry(uses.Key)
             );
         return string.Join('\n', entries.Prepend(Header));
     }

@@ -49,7 +49,9 @@ public sealed class TextTests
             select $"{text} => {string.Join('|', forms)}"
         );
         AssertNone(language.Texts.Keys.Except([.. texts, ""]).Select(text => $"No longer used: {text}"));
-        Assert.All(texts.Where(text => text.Contains("{0:d ")), text => Assert.Contains("27", language.Say(text, new DateTime(2030, 3, 27))));
+        Assert.All(texts.Where(text => text.Contains("{0:d ")), text =>
+            Assert.Contains("27", language.Say(text, new DateTime(2030, 3, 27)))
+        );
     }
 
     private static HashSet<string> PlacesOf(string text) => [.. Regex.Matches(text, @"\{\w+[:}]").Select(place => place.Value)];
