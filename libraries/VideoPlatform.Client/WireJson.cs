@@ -9,7 +9,10 @@ public static class WireJson
     public static JsonSerializerOptions SnakeCase { get; } = new(CamelCase) { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
 
     public static JsonSerializerOptions For(string path) =>
-        path.Split('?')[0].Split('/') is ["", "streams", ..] or ["", "api", "v1", "channels", ..] or ["", "stream", _, "status"]
-            ? CamelCase
-            : SnakeCase;
+        path.Split('?')[0].Split('/') switch
+        {
+            ["", "api", "v1", "channels", _, "access", ..] => SnakeCase, // the same bodies as for videos and playlists
+            ["", "streams", ..] or ["", "api", "v1", "channels", ..] or ["", "stream", _, "status"] => CamelCase,
+            _ => SnakeCase,
+        };
 }
