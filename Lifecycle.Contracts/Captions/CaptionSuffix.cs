@@ -113,9 +113,13 @@ public static partial class CaptionSuffix
     )]
     private static partial Regex YouTubeTrack();
 
+    /// <summary>Rare scripts need their capital, and variants are listed, because "my-note" and "my-notes" have the form of tags.</summary>
     [GeneratedRegex(
-        "^(?<code>[a-z]{2,3})([-_](cmn|yue))?([-_](han[ist]|latn|cyrl|arab|deva|guru|mong|jpan|hira|kana|kore|hang|hebr|grek|thai|beng))?"
-            + "([-_]([a-z]{2}|[0-9]{3}))?([-_](valencia|pinyin|1901|1996))?([-_]x[-_][a-z0-9]{1,8})?$",
+        "^(?<code>[a-z]{2,3})([-_](cmn|yue|nan|hak|wuu|arb|arz|apc|ary))?"
+            + "([-_](han[ist]|latn|cyrl|arab|deva|guru|mong|jpan|hira|kana|kore|hang|hebr|grek|thai|beng)|-(?-i:[A-Z][a-z]{3}))?"
+            + "([-_]([a-z]{2}|[0-9]{3}))?"
+            + "([-_](valencia|pinyin|jyutping|wadegile|hepburn|fonipa|tarask|oxendict|simple|scotland|polyton|(ij)?ekavsk|1901|1996))?"
+            + "([-_]x[-_][a-z0-9]{1,8})?$",
         Options,
         1000
     )]
