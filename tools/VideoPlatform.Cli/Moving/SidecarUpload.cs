@@ -121,7 +121,7 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
         catch (VideoPlatformException refusal) when (refusal.Status == HttpStatusCode.BadRequest && fields.CreatedAt is not null)
         {
             await client.UpdateVideoAsync(video.Id, edit, ct); // fails again if another field was the cause
-            report.Note(file.Files.Path, "Its original date was not kept, because this release of the platform does not store one.");
+            report.Note(file.Files.Path, $"Its original date was not kept. The platform said: {refusal.Message}");
         }
     }
 
