@@ -49,13 +49,18 @@ internal static class PrivateBench
     }
 
     /// <summary>Makes a video private.</summary>
-    /// <returns>A playback token for it.</returns>
+    /// <returns>The token of an account with a grant, which is the kind that costs most to check.</returns>
     private static async Task<string> HideAsync(Platform platform, Guid video, CancellationToken ct)
     {
         using var hidden = await platform.Http.PatchAsJsonAsync($"/api/v1/videos/{video}", new { visibility = "private" }, ct);
         hidden.EnsureSuccessStatusCode();
-        using var issued = await platform.Http.PostAsJsonAsync($"/api/v1/videos/{video}/playback-tokens", new { }, ct);
-        issued.EnsureSuccessStatusCode();
-        return (await issued.Content.ReadFromJsonAsync<JsonElement>(ct)).GetProperty("token").GetString()!;
+        var viewer = await platform.AccountAsync(ct);
+        using var granted = await platform.Http.PutAsJsonAsync($"/api/v1/videos/{video}/access/{viewer.Id}", new { role = "viewer" }, ct);
+        granted.EnsureSuccessStatusCode();
+        using HttpRequestMessage request = new(HttpMethod.Get, $"/api/v1/public/videos/{video}");
+        request.Headers.Authorization = new("Bearer", viewer.Token);
+        using var opened = await platform.Http.SendAsync(request, ct);
+        opened.EnsureSuccessStatusCode();
+        return (await opened.Content.ReadFromJsonAsync<JsonElement>(ct)).GetProperty("poster").GetString()!.Split("token=")[1];
     }
 }
