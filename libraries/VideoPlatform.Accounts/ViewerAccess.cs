@@ -13,16 +13,21 @@ namespace VideoPlatform.Accounts;
 public static class ViewerAccess
 {
     private static readonly object _allowed = new();
+    private static readonly object _refused = new();
 
     public static TBuilder AllowViewers<TBuilder>(this TBuilder routes)
         where TBuilder : IEndpointConventionBuilder => routes.WithMetadata(_allowed);
+
+    /// <summary>Marks a deletion that publishes something.</summary>
+    public static TBuilder RefuseViewers<TBuilder>(this TBuilder routes)
+        where TBuilder : IEndpointConventionBuilder => routes.WithMetadata(_refused);
 
     /// <summary>Judges the route, not the request's method, which a tus client can override with a header.</summary>
     public static bool RefusesViewers(this Endpoint route) =>
         !route.Metadata.Contains(_allowed)
         && (
             route.Metadata.GetMetadata<HttpMethodMetadata>() is { HttpMethods: { Count: > 0 } methods }
-                ? methods.Any(method => method is not ("GET" or "HEAD" or "DELETE"))
+                ? route.Metadata.Contains(_refused) || methods.Any(method => method is not ("GET" or "HEAD" or "DELETE"))
                 : route.Metadata.GetMetadata<RouteAccess>() is not null
         );
 

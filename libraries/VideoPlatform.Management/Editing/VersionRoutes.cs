@@ -1,6 +1,5 @@
 using System.Globalization;
 using Lifecycle.Contracts.Media;
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Versions;
@@ -36,6 +35,7 @@ internal sealed class VersionRoutes(VersionStore versions, JobStore jobs, IOptio
             .Fails(refusals);
         video
             .MapDelete("/trim", UntrimAsync)
+            .RefuseViewers()
             .AllowEditors()
             .Describe("untrimVideo", "Show the whole file again")
             .Returns<VersionsBody>(202, Started, ListExample)
@@ -67,15 +67,13 @@ internal sealed class VersionRoutes(VersionStore versions, JobStore jobs, IOptio
             ct
         );
 
-    private static async Task<IResult> UntrimAsync(ManagedVideo managed, HttpContext context, VersionRoutes routes, CancellationToken ct) =>
-        context.User.IsInRole(nameof(Role.Viewer)) // unlike other deletions, this one publishes something
-            ? Problems.Forbidden.ToResult("A viewer can only watch. Ask an admin for the user role.")
-            : await routes.RunAsync(
-                managed,
-                Status202Accepted,
-                async (store, video) => (await store.TrimAsync(video.Id, SourceRange.Whole, removesOlder: false, ct)).Refusal(),
-                ct
-            );
+    private static Task<IResult> UntrimAsync(ManagedVideo managed, VersionRoutes routes, CancellationToken ct) =>
+        routes.RunAsync(
+            managed,
+            Status202Accepted,
+            async (store, video) => (await store.TrimAsync(video.Id, SourceRange.Whole, removesOlder: false, ct)).Refusal(),
+            ct
+        );
 
     private static Task<IResult> RestoreAsync(ManagedVideo managed, string version, VersionRoutes routes, CancellationToken ct) =>
         routes.RunAsync(
