@@ -227,15 +227,9 @@ public sealed class CourseTests(Platform platform)
         await Expect(page.Locator("h1")).ToHaveTextAsync("Genes");
     }
 
-    private async Task InspectAsync(Visitor visitor, string name)
-    {
-        var path = Repository.PathOf($"artifacts/test-results/course/{name}-{visitor.Device}.png");
-        await visitor.Page.EvaluateAsync("() => { document.querySelector('.toasts').replaceChildren(); scrollTo(0, 0); }");
-        await visitor.Page.ScreenshotAsync(new() { Path = path, FullPage = true });
-        _findings.AddRange((await Axe.FindingsAsync(visitor.Page)).Select(finding => $"{name}: {finding}"));
-    }
+    private async Task InspectAsync(Visitor visitor, string name) => _findings.AddRange(await visitor.InspectAsync($"course/{name}"));
 
-    private static Task<string> SourceAsync() =>
+    internal static Task<string> SourceAsync() =>
         Sources.ClipAsync(
             "web-lecture",
             "mp4",

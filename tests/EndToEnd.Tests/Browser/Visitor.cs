@@ -47,7 +47,8 @@ internal sealed class Visitor : IAsyncDisposable
         Platform platform,
         Account? account = null,
         Device device = Device.Mouse,
-        TcpProxy? network = null
+        TcpProxy? network = null,
+        string? locale = null
     )
     {
         var chromium = Executables.FindAll("chromium").FirstOrDefault()
@@ -71,6 +72,7 @@ internal sealed class Visitor : IAsyncDisposable
             new()
             {
                 BaseURL = address,
+                Locale = locale,
                 ViewportSize = new() { Width = device == Device.Mouse ? 1280 : 390, Height = 800 },
                 ColorScheme = device == Device.Mouse ? ColorScheme.Light : ColorScheme.Dark,
             }
@@ -167,6 +169,14 @@ internal sealed class Visitor : IAsyncDisposable
         await Page.ArrivesAsync(".*");
         var control = Page.Locator(Device == Device.Mouse ? "label.drop" : "input[type=file]");
         await (await Page.RunAndWaitForFileChooserAsync(() => PressAsync(control))).SetFilesAsync(path);
+    }
+
+    /// <summary>Saves a screenshot with the results, and returns what axe finds.</summary>
+    public async Task<IEnumerable<string>> InspectAsync(string name)
+    {
+        await Page.EvaluateAsync("() => { document.querySelector('.toasts').replaceChildren(); scrollTo(0, 0); }");
+        await Page.ScreenshotAsync(new() { Path = Repository.PathOf($"artifacts/test-results/{name}-{Device}.png"), FullPage = true });
+        return (await Axe.FindingsAsync(Page)).Select(finding => $"{name}: {finding}");
     }
 
     /// <summary>Starts the player, and waits until it has played for a moment.</summary>
