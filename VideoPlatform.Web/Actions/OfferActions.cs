@@ -57,6 +57,6 @@ internal static class OfferActions
             "group" => $"/groups/{offered.Id}",
             "video" => $"/watch/{offered.Id}",
             "playlist" => $"/playlists/{offered.Id}",
-            _ => $"/channels/{offered.Id}",
+            _ => $"/live/{offered.Id}",
         };
 }

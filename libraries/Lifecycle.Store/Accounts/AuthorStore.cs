@@ -7,16 +7,7 @@ public sealed record Author(Guid Id, string DisplayName);
 public sealed class AuthorStore(LifecycleDatabase database)
 {
     /// <returns>Null if the account has no display name, or is suspended or closed.</returns>
-    public Task<Author?> FindAsync(Guid? userId, CancellationToken ct) =>
-        database.Source.FirstAsync(
-            """
-            select id, display_name from users
-            where id = $1::uuid and display_name is not null and disabled_at is null and closed_at is null
-            """,
-            [userId],
-            row => new Author(row.GetGuid(0), row.GetString(1)),
-            ct
-        );
+    public async Task<Author?> FindAsync(Guid? userId, CancellationToken ct) => (await FindAllAsync([userId], ct))(userId);
 
     /// <returns>A function that gives the author of one of the accounts, as <see cref="FindAsync"/> does.</returns>
     public async Task<Func<Guid?, Author?>> FindAllAsync(IEnumerable<Guid?> userIds, CancellationToken ct)

@@ -18,6 +18,7 @@ public sealed class LinkRedemption(LifecycleDatabase database)
         RedeemAsync(
             link,
             transaction => UserStore.InsertAsync(transaction, link.Email, passwordHash, link.Role, AccountLink.NameOf(link.Kind), ct),
+            verifies: true, // an admin vouches for an invited address
             ct
         );
 
@@ -37,17 +38,29 @@ public sealed class LinkRedemption(LifecycleDatabase database)
                 await transaction.AuditAsync("user.reset_password", id, ct);
                 return await UserStore.SetPasswordAsync(transaction, id, passwordHash, ct);
             },
+            verifies: false, // an earlier holder's API keys outlast a reset
             ct
         );
 
-    public Task<AccountAdmission> ConfirmEmailAsync(AccountLink link, CancellationToken ct) =>
-        RedeemAsync(link, transaction => UserStore.SetEmailAsync(transaction, link.UserId!.Value, link.Email, ct), ct);
+    /// <param name="callerId">Only the account itself verifies the address. Its holder might confirm a stranger's request.</param>
+    public Task<AccountAdmission> ConfirmEmailAsync(AccountLink link, Guid? callerId, CancellationToken ct) =>
+        RedeemAsync(
+            link,
+            transaction => UserStore.SetEmailAsync(transaction, link.UserId!.Value, link.Email, ct),
+            callerId == link.UserId,
+            ct
+        );
 
     internal static async Task<bool> TakeAsync(LifecycleTransaction transaction, AccountLink link, CancellationToken ct) =>
         await transaction.Connection.ExecuteAsync("delete from account_links where id = $1 and expires_at > now()", [link.Id], ct) == 1;
 
     /// <param name="apply">Returns null if the link's address is taken.</param>
-    private async Task<AccountAdmission> RedeemAsync(AccountLink link, Func<LifecycleTransaction, Task<User?>> apply, CancellationToken ct)
+    private async Task<AccountAdmission> RedeemAsync(
+        AccountLink link,
+        Func<LifecycleTransaction, Task<User?>> apply,
+        bool verifies,
+        CancellationToken ct
+    )
     {
         await using var transaction = await database.BeginAsync(ct);
         if (
@@ -63,8 +76,7 @@ public sealed class LinkRedemption(LifecycleDatabase database)
             return new(null, AdmissionRefusal.EmailTaken);
         }
 
-        // An admin vouches for an invited address. A reset verifies nothing, because an earlier holder's API keys outlast it.
-        if (link.Kind != LinkKind.Reset)
+        if (verifies)
         {
             await OfferedRights.VerifyAsync(transaction, user, link.Email, ct);
         }

@@ -26,6 +26,8 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
 
     public async Task SetRoleAsync(Role role, CancellationToken ct)
     {
+        await LockGroupsAsync(ct);
+
         // A former admin could regain the role with a link.
         await transaction.Connection.ExecuteAsync(
             """
@@ -45,6 +47,7 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
     /// <summary>Ends every credential for good. Only the password and the identity remain, for a reinstatement.</summary>
     public async Task SuspendAsync(CancellationToken ct)
     {
+        await LockGroupsAsync(ct);
         await ExecuteAsync(
             """
             with ended as (delete from logins where user_id = $1),
@@ -98,4 +101,16 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
         );
 
     private Task<int> ExecuteAsync(string sql, CancellationToken ct) => transaction.Connection.ExecuteAsync(sql, [user.Id], ct);
+
+    /// <summary>A manager's list locks a group's offers in its own order, so the group is locked before them.</summary>
+    private async Task LockGroupsAsync(CancellationToken ct) =>
+        await ExecuteAsync(
+            """
+            select from groups where id in (
+                select group_id from offers where created_by = $1
+                union select group_id from group_members where user_id = $1 and role = 'manager')
+            order by id for no key update
+            """,
+            ct
+        );
 }

@@ -52,10 +52,11 @@ internal static class OfferedRights
             $"""
             with taken as (delete from offers o where o.id = $1 and {IsOpen} returning o.*),
             joined as (
-                insert into group_members as m (group_id, user_id, role)
-                select group_id, $2, role from taken where group_id is not null
+                insert into group_members as m (group_id, user_id, role, offered_to)
+                select group_id, $2, role, lower(email) from taken where group_id is not null
                 on conflict (group_id, user_id) do update
-                set by_sso = false, role = case when excluded.role = 'manager' then 'manager' else m.role end),
+                set by_sso = false, offered_to = coalesce(m.offered_to, excluded.offered_to),
+                    role = case when excluded.role = 'manager' then 'manager' else m.role end),
             raised as (
                 update grants g set role = t.role from taken t where g.user_id = $2 and t.role = 'editor'
                 and (g.video_id = t.video_id or g.playlist_id = t.playlist_id or g.channel_id = t.channel_id)),

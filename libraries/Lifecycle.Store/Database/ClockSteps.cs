@@ -25,6 +25,7 @@ public sealed partial class ClockSteps(LifecycleDatabase database, ILogger<Clock
         ("rate_buckets", "full_at"),
         ("rate_buckets", "seen_at"),
         ("sweeps", "due"),
+        ("offers", "mail_due"),
     ];
 
     public async Task PassAsync(CancellationToken ct)

@@ -60,9 +60,16 @@ internal sealed class LockedGroup(LifecycleTransaction transaction, GroupEditor 
         await transaction.AuditAsync("group.remove_member", editor.GroupId, [("user_id", $"{userId}")], ct);
     }
 
-    /// <summary>Replaces the links to pass on, because a former manager has seen them.</summary>
-    public Task ReplaceLinksAsync(CancellationToken ct) =>
-        transaction.Connection.ExecuteAsync("update offers set salt = default where group_id = $1", [editor.GroupId], ct);
+    /// <summary>Withdraws a former manager's offers, which could be to that person, and replaces the other links to pass on.</summary>
+    public Task EndLinksOfAsync(Guid managerId, CancellationToken ct) =>
+        transaction.Connection.ExecuteAsync(
+            """
+            with withdrawn as (delete from offers where group_id = $1 and created_by = $2)
+            update offers set salt = default where group_id = $1 and created_by <> $2
+            """,
+            [editor.GroupId, managerId],
+            ct
+        );
 
     public Task<bool> IsOverfullAsync(CancellationToken ct) =>
         transaction.Connection.ScalarAsync<bool>(

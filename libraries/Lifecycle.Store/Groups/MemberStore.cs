@@ -62,9 +62,10 @@ public sealed class MemberStore(LifecycleDatabase database)
 
         var people = await transaction.Connection.ListAsync(
             $"""
-            select typed, u.id, {IsVerified}, m.role, m.by_sso is true
-            from unnest($2::text[]) typed left join users u on lower(u.email) = lower(typed) and u.closed_at is null
+            select typed, u.id, u.id is not null, case when u.id is null then accepted.role else m.role end, m.by_sso is true
+            from unnest($2::text[]) typed left join users u on lower(u.email) = lower(typed) and {IsVerified}
             left join group_members m on m.group_id = $1 and m.user_id = u.id
+            left join group_members accepted on accepted.group_id = $1 and accepted.offered_to = lower(typed)
             """,
             [editor.GroupId, emails],
             row => (row.GetString(0), row.GetNullable<Guid>(1), row.GetBoolean(2), row.GetNullable<string>(3), row.GetBoolean(4)),
@@ -107,7 +108,7 @@ public sealed class MemberStore(LifecycleDatabase database)
         var held = await group.RoleOfAsync(userId, ct);
         if (held == Group.Manager && role != held)
         {
-            await group.ReplaceLinksAsync(ct);
+            await group.EndLinksOfAsync(userId, ct);
         }
 
         await group.SetAsync(userId, role, hidesEmail: !editor.IsAdmin, ct);
@@ -135,7 +136,7 @@ public sealed class MemberStore(LifecycleDatabase database)
 
         if (held == Group.Manager)
         {
-            await group.ReplaceLinksAsync(ct);
+            await group.EndLinksOfAsync(userId, ct);
         }
 
         await group.RemoveAsync(userId, ct);

@@ -132,11 +132,12 @@ internal static class LinkRoutes
 
     private static async Task<IResult> ConfirmEmailAsync(
         LinkRequest request,
+        Caller? caller,
         LinkStore links,
         LinkRedemption redemption,
         CancellationToken ct
     ) =>
         await links.FindAsync(request.Token, ct) is not { Kind: LinkKind.Email } link ? Problems.UnknownLink.ToResult()
-        : await redemption.ConfirmEmailAsync(link, ct) is { User: null } refused ? LoginIssuer.Explain(refused.Refusal)
+        : await redemption.ConfirmEmailAsync(link, caller?.UserId, ct) is { User: null } refused ? LoginIssuer.Explain(refused.Refusal)
         : TypedResults.NoContent();
 }

@@ -42,10 +42,16 @@ public sealed class OfferTests(SharedStore shared) : IClassFixture<SharedStore>
         await group.JoinAsync(withdrawn, Unknown);
 
         var seen = await group.OfferAsync(email);
+        await shared.Store.ExecuteAsync("update offers set created_by = $2 where email = $1", email, (await group.Host.AdminAsync(Ct)).Id);
+        await group.OfferAsync(NewEmail());
         await group.Admin.ExpectAsync($"DELETE {group.Path}/members/{group.Manager.Id}", null, "204");
         await group.JoinAsync(seen, Unknown);
         var login = await group.JoinAsync(
-            (await group.Admin.ExpectAsync($"GET {group.Path}/offers", null, "200")).GetProperty("offers")[0].Field("url"),
+            (await group.Admin.ExpectAsync($"GET {group.Path}/offers", null, "200"))
+                .GetProperty("offers")
+                .EnumerateArray()
+                .Single()
+                .Field("url"),
             "200"
         );
         Assert.Equal("user", (await group.Host.MeAsync(login)).Field("role"));
@@ -98,7 +104,7 @@ public sealed class OfferTests(SharedStore shared) : IClassFixture<SharedStore>
     }
 
     [Fact]
-    public async Task An_offer_gives_a_grant_until_the_owner_changes_and_closing_an_account_removes_all_of_it()
+    public async Task An_offer_gives_a_grant_until_the_owner_changes_and_closing_an_account_removes_its_roles()
     {
         const string Held = """
             select concat_ws(' ', (select role from grants where user_id = $1), (select role from group_members where user_id = $1),
@@ -114,7 +120,39 @@ public sealed class OfferTests(SharedStore shared) : IClassFixture<SharedStore>
         Assert.Equal("editor member editor", await shared.Store.ScalarAsync<string>(Held, pupil.Id, pupil.Email));
 
         await group.Admin.ExpectAsync($"DELETE users/{pupil.Id}", null, "204");
-        Assert.Equal("", await shared.Store.ScalarAsync<string>(Held, pupil.Id, pupil.Email));
+        Assert.Equal("editor", await shared.Store.ScalarAsync<string>(Held, pupil.Id, pupil.Email)); // the address may be another person's
+    }
+
+    [Fact]
+    public async Task A_repeated_list_goes_by_the_accepted_offer_and_not_by_a_member_s_unverified_address()
+    {
+        var group = await TestGroup.CreateAsync(await shared.HostAsync());
+        var (pupil, invited) = (await Person.UnverifiedAsync(group.Host), NewEmail());
+        await pupil.AcceptAsync(await group.OfferAsync(invited), "200");
+        Assert.Equal(["already_member", "offered"], (await group.AddAsync(invited, pupil.Email)).Select(line => line.Outcome));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_new_address_brings_its_offers_only_if_the_account_itself_confirms_it(bool isSignedIn)
+    {
+        var (group, email) = (await TestGroup.CreateAsync(await shared.HostAsync()), NewEmail());
+        await group.OfferAsync(email);
+        await using MailServer mail = new();
+        await using var host = await ApiHost.StartAsync(
+            shared.Store,
+            [.. mail.Settings, ("Accounts:PublicUrl", "https://video.example"), ("Accounts:EmailDomains", "example.com")]
+        );
+        var pupil = await Person.InvitedAsync(host, group.Admin);
+        await pupil.Http.ExpectAsync("PUT auth/email", new { email, ApiHost.Password }, "202");
+
+        await (isSignedIn ? pupil.Http : host.Http).ExpectAsync(
+            "POST auth/email/confirm",
+            new { token = TokenOf(await mail.LinkAsync(email)) },
+            "204"
+        );
+        Assert.Equal(isSignedIn, await group.MemberAsync(pupil) is not null);
     }
 
     /// <returns>The link of the mail that offers a new playlist.</returns>

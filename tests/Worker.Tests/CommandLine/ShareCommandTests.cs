@@ -4,6 +4,19 @@ namespace Worker.Tests.CommandLine;
 public sealed class ShareCommandTests(Servers servers)
 {
     [Fact]
+    public async Task An_admin_creates_a_group_and_gets_the_link_of_an_invitation()
+    {
+        await using ToolPlatform platform = new(await servers.CreateStoreAsync(Ct));
+        await platform.StartApiAsync();
+        await platform.RegisterAsync();
+        await platform.Store.ExecuteAsync("update users set role = 'admin'");
+
+        await platform.RunAsync(0, "groups", "create", "Class 7b");
+        await platform.RunAsync(0, "groups", "add", "Class 7b", "teacher@school.example", "--role", "manager");
+        Assert.Matches("teacher@school.example.*/web/accept#", await platform.RunAsync(0, "groups", "offers", "Class 7b"));
+    }
+
+    [Fact]
     public async Task A_group_is_added_listed_changed_and_removed()
     {
         await using ToolPlatform platform = new(await servers.CreateStoreAsync(Ct));

@@ -11,6 +11,7 @@ update users set verified_email = lower(email) where id::text in (
 create unique index groups_name on groups (lower(name));
 
 alter table group_members
+    add column offered_to  text,                            -- the address whose offer the account has accepted, in lower case
     add column by_sso      boolean not null default false,  -- a claim has added the member, and can remove it
     add column hides_email boolean not null default false;  -- a manager has named the account by its id, and must not learn its address
 
