@@ -1,18 +1,32 @@
-using System.Text.RegularExpressions;
+using System.Text;
+using Lifecycle.Contracts.Addresses;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
 
 namespace VideoPlatform.Web.Actions;
 
 /// <summary><c>POST /web/invitations</c>: invites the addresses that an admin has typed or pasted.</summary>
-internal static partial class InvitationForm
+internal static class InvitationForm
 {
     /// <summary>The API's limit for one request.</summary>
     public const int MaxAddresses = 200;
 
     public static async Task<IResult> InviteAsync(HttpContext context, PlatformApi api, [FromForm] string email, [FromForm] string role)
     {
-        var addresses = AddressesIn(email).Take(MaxAddresses + 1).ToList();
+        List<string> addresses;
+        try
+        {
+            // An invalid line is sent too, so that it is reported with the other refusals.
+            addresses =
+            [
+                .. from line in AddressList.Read(Encoding.UTF8.GetBytes(email)) where line.Skipped is null or "invalid" select line.Text,
+            ];
+        }
+        catch (FormatException unreadable)
+        {
+            return context.Fail(context.Say(unreadable.Message));
+        }
+
         if (addresses.Count is 0 or > MaxAddresses)
         {
             return context.Fail(context.Say("Enter between 1 and {0} addresses.", MaxAddresses));
@@ -29,7 +43,7 @@ internal static partial class InvitationForm
         // With tabs, the list can be pasted into a spreadsheet for a mail merge.
         var message = results is [{ Url: { } only }]
             ? context.Absolute(only)
-            : string.Join('\n', refusals.Concat(invited.Select(result => $"{result.Email}\t{context.Absolute(result.Url!)}")));
+            : string.Join('\n', refusals.Concat(invited.Select(result => AddressList.RowOf(result.Email!, context.Absolute(result.Url!)))));
         var title = results is [var one]
             ? context.Say("Invitation link for {0}", one.Email)
             : context.Say("Invitation links for {0} of {1} addresses", invited.Count, results.Count);
@@ -49,14 +63,6 @@ internal static partial class InvitationForm
             : Results.Text($"{title}\n{note}\n\n{message}");
     }
 
-    /// <summary>Reads a list, a mail's recipients or a spreadsheet's rows. A line without an address stays, to be reported.</summary>
-    public static IEnumerable<string> AddressesIn(string text) =>
-        text.Split(['\r', '\n'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-            .Where(line => line.Any(char.IsLetterOrDigit))
-            .SelectMany(line => Separators().Split(line).Where(word => word.Contains('@')).DefaultIfEmpty(line))
-            .Select(address => address.Trim('\'', '.'))
-            .Distinct(StringComparer.OrdinalIgnoreCase);
-
     private static string Refusal(HttpContext context, InvitationOutcome result) =>
         result.Status switch
         {
@@ -64,7 +70,4 @@ internal static partial class InvitationForm
             StatusCodes.Status403Forbidden => context.Say("{0} is not allowed to register here.", result.Email),
             _ => context.Say("“{0}” is not an email address.", result.Email),
         };
-
-    [GeneratedRegex("""[\s\p{Cf},;:<>()\[\]"“”„]+""", RegexOptions.None, 1000)]
-    private static partial Regex Separators();
 }

@@ -1,22 +1,17 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Net.Mail;
+using Lifecycle.Contracts.Addresses;
 
 namespace VideoPlatform.Management.Accounts;
 
 /// <summary>Decides which email addresses an account can get.</summary>
 internal static class AddressRules
 {
-    /// <summary>RFC 5321 allows a path of 256 characters, including its angle brackets.</summary>
-    public const int MaxLength = 254;
+    public const int MaxLength = EmailAddress.MaxLength;
 
     public static ProblemResult NoAddress { get; } =
         Problems.InvalidField.ToResult($"email must be an address like name@example.com, with at most {MaxLength} characters.");
 
-    public static bool IsAddress([NotNullWhen(true)] string? email) =>
-        email is { Length: > 0 and <= MaxLength }
-        && email.IsText()
-        && MailAddress.TryCreate(email, out var parsed)
-        && parsed.Address == email;
+    public static bool IsAddress([NotNullWhen(true)] string? email) => EmailAddress.IsValid(email);
 
     /// <summary>Treats the configured admin's address as taken, so that no one else can get it first.</summary>
     /// <returns>The refusal, or <see langword="null"/> if the address is allowed.</returns>

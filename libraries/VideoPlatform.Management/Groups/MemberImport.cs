@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Groups;
 using Lifecycle.Store.Limiting;
 using VideoPlatform.Management.Offers;

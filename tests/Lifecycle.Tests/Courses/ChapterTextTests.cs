@@ -1,5 +1,5 @@
+using Lifecycle.Contracts;
 using Lifecycle.Contracts.Media;
-using VideoPlatform.Management;
 using VideoPlatform.Management.Chapters;
 
 namespace Lifecycle.Tests.Courses;

@@ -1,7 +1,7 @@
 using System.Text;
 using FsCheck;
 using FsCheck.Fluent;
-using VideoPlatform.Management.Groups;
+using Lifecycle.Contracts.Addresses;
 
 namespace Lifecycle.Tests.Groups;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Unicode;
 
-namespace VideoPlatform.Management.Groups;
+namespace Lifecycle.Contracts.Addresses;
 
 /// <param name="Line">Where the row begins, counted from 1.</param>
 internal sealed record SheetRow(int Line, string[] Cells);

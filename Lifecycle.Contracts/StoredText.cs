@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace VideoPlatform.Management;
+namespace Lifecycle.Contracts;
 
 public static class StoredText
 {

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using VideoPlatform.Management.Accounts;
 
-namespace VideoPlatform.Management.Groups;
+namespace Lifecycle.Contracts.Addresses;
 
 /// <param name="Text">The address, or the start of what stands in its place.</param>
 /// <param name="Skipped"><c>header</c>, <c>invalid</c> or <c>duplicate</c>. Null for an address to add.</param>
@@ -32,7 +31,7 @@ public static partial class AddressList
         // A class list can also have the parents' addresses.
         if (only is null && above.Exists(row => row.Cells.Length > 1) && rows.Exists(HasSeveralColumns))
         {
-            throw new FormatException("Several columns have addresses. Name the column to use, by its heading or its number.");
+            throw new FormatException("Several columns have addresses. Keep only one, or name it by its heading or its number.");
         }
 
         HashSet<string> seen = new(StringComparer.OrdinalIgnoreCase);
@@ -46,6 +45,9 @@ public static partial class AddressList
             )
         );
     }
+
+    /// <summary>Writes a row to paste into a spreadsheet. An address can begin like a formula.</summary>
+    public static string RowOf(string email, string link) => $"{(email is ['=' or '+' or '-' or '"', ..] ? "'" : "")}{email}\t{link}";
 
     private static List<T> Bounded<T>(IEnumerable<T> entries) =>
         entries.Take(MaxEntries + 1).ToList() is { Count: <= MaxEntries } all
@@ -66,7 +68,7 @@ public static partial class AddressList
     private static IEnumerable<string> CandidatesIn(string cell) =>
         Gap().Split(cell).Where(word => word.Contains('@')).Select(word => word.Trim('\'', '‘', '’').TrimEnd('.').Replace('’', '\''));
 
-    private static bool IsAddress(string text) => AddressRules.IsAddress(text) && Domain().IsMatch(text);
+    private static bool IsAddress(string text) => EmailAddress.IsValid(text) && Domain().IsMatch(text);
 
     private static ListedAddress Skip(SheetRow row, string text, string reason) =>
         new(row.Line, string.Concat(text.Trim().EnumerateRunes().Take(MaxQuoted)), reason);
