@@ -14,6 +14,7 @@ create table account_links (
     mail_error text,
     created_at timestamp with time zone not null default now(),
     expires_at timestamp with time zone not null,
+    language text,
     PRIMARY KEY (id),
     UNIQUE (mailed_hash),
     UNIQUE (shown_hash),
@@ -138,6 +139,8 @@ create table channels (
     has_private_recordings boolean not null default false,
     poster bytea,
     poster_at timestamp with time zone,
+    indexed_title text,
+    words tsvector,
     PRIMARY KEY (id),
     FOREIGN KEY (owner_id) REFERENCES users(id) ON DELETE CASCADE,
     FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE SET NULL,
@@ -146,6 +149,7 @@ create table channels (
 );
 CREATE INDEX channels_owner_id_idx ON channels USING btree (owner_id);
 CREATE INDEX channels_playlist_id_idx ON channels USING btree (playlist_id);
+CREATE INDEX channels_unindexed ON channels USING btree (id) WHERE indexed_title IS DISTINCT FROM title;
 CREATE TRIGGER forget_channel_links BEFORE DELETE ON channels FOR EACH ROW EXECUTE FUNCTION forget_channel_links();
 
 create table chunk_uploads (
@@ -216,6 +220,54 @@ CREATE INDEX edge_copies_unwanted ON edge_copies USING btree (id) WHERE NOT is_w
 CREATE INDEX edge_copies_video ON edge_copies USING btree (video_id);
 CREATE TRIGGER note_missing_copy AFTER DELETE OR UPDATE OF is_wanted ON edge_copies FOR EACH ROW WHEN (old.is_wanted) EXECUTE FUNCTION note_missing_copy();
 CREATE UNIQUE INDEX edge_copies_wanted ON edge_copies USING btree (video_id) WHERE is_wanted;
+
+create table grants (
+    id uuid not null,
+    video_id uuid,
+    playlist_id uuid,
+    channel_id text,
+    user_id uuid,
+    group_id uuid,
+    role text not null,
+    created_at timestamp with time zone not null default now(),
+    email text,
+    PRIMARY KEY (id),
+    FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE,
+    FOREIGN KEY (group_id) REFERENCES groups(id) ON DELETE CASCADE,
+    FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE CASCADE,
+    FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE,
+    FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE,
+    CHECK (num_nonnulls(video_id, playlist_id, channel_id) = 1 AND num_nonnulls(user_id, group_id) = 1),
+    CHECK (role = ANY (ARRAY['viewer'::text, 'editor'::text]))
+);
+CREATE INDEX grants_group ON grants USING btree (group_id);
+CREATE INDEX grants_user ON grants USING btree (user_id);
+CREATE UNIQUE INDEX grants_channel ON grants USING btree (channel_id, COALESCE(user_id, group_id));
+CREATE UNIQUE INDEX grants_playlist ON grants USING btree (playlist_id, COALESCE(user_id, group_id));
+CREATE UNIQUE INDEX grants_video ON grants USING btree (video_id, COALESCE(user_id, group_id));
+
+create table group_members (
+    group_id uuid not null,
+    user_id uuid not null,
+    role text not null,
+    created_at timestamp with time zone not null default now(),
+    offered_to text,
+    by_sso boolean not null default false,
+    hides_email boolean not null default false,
+    PRIMARY KEY (group_id, user_id),
+    FOREIGN KEY (group_id) REFERENCES groups(id) ON DELETE CASCADE,
+    FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE,
+    CHECK (role = ANY (ARRAY['member'::text, 'manager'::text]))
+);
+CREATE INDEX group_members_user ON group_members USING btree (user_id, group_id);
+
+create table groups (
+    id uuid not null,
+    name text not null,
+    created_at timestamp with time zone not null default now(),
+    PRIMARY KEY (id)
+);
+CREATE UNIQUE INDEX groups_name ON groups USING btree (lower(name));
 
 create table idempotency_keys (
     scope text not null,
@@ -463,6 +515,46 @@ create table missing_copies (
     FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE
 );
 
+create table offers (
+    id uuid not null,
+    group_id uuid,
+    video_id uuid,
+    playlist_id uuid,
+    channel_id text,
+    email text not null,
+    role text not null,
+    created_by uuid not null,
+    salt uuid not null default gen_random_uuid(),
+    mailed_hash bytea,
+    mail text not null,
+    mail_due timestamp with time zone not null default now(),
+    mail_attempts integer not null default 0,
+    created_at timestamp with time zone not null default now(),
+    expires_at timestamp with time zone not null,
+    language text,
+    PRIMARY KEY (id),
+    UNIQUE (mailed_hash),
+    FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE,
+    FOREIGN KEY (created_by) REFERENCES users(id) ON DELETE CASCADE,
+    FOREIGN KEY (group_id) REFERENCES groups(id) ON DELETE CASCADE,
+    FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE CASCADE,
+    FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE,
+    CHECK (num_nonnulls(group_id, video_id, playlist_id, channel_id) = 1),
+    CHECK (
+CASE
+    WHEN group_id IS NULL THEN role = ANY (ARRAY['viewer'::text, 'editor'::text])
+    ELSE role = ANY (ARRAY['member'::text, 'manager'::text])
+END),
+    CHECK (mail = ANY (ARRAY['none'::text, 'pending'::text, 'sent'::text, 'failed'::text]))
+);
+CREATE INDEX offers_channel ON offers USING btree (channel_id);
+CREATE INDEX offers_creator ON offers USING btree (created_by);
+CREATE INDEX offers_due ON offers USING btree (mail_due) WHERE mail = 'pending'::text;
+CREATE INDEX offers_group ON offers USING btree (group_id, id);
+CREATE INDEX offers_playlist ON offers USING btree (playlist_id);
+CREATE INDEX offers_video ON offers USING btree (video_id);
+CREATE UNIQUE INDEX offers_address ON offers USING btree (lower(email), COALESCE(group_id::text, video_id::text, playlist_id::text, channel_id));
+
 create table optimizations (
     job_id uuid not null,
     video_id uuid not null,
@@ -501,6 +593,16 @@ create table outlines (
     FOREIGN KEY (job_id) REFERENCES jobs(id) ON DELETE CASCADE
 );
 
+create table playlist_entries (
+    playlist_id uuid not null,
+    video_id uuid not null,
+    added_by uuid,
+    PRIMARY KEY (playlist_id, video_id),
+    FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE CASCADE
+);
+CREATE INDEX playlist_entries_added_by ON playlist_entries USING btree (added_by) WHERE added_by IS NOT NULL;
+CREATE INDEX playlist_entries_video ON playlist_entries USING btree (video_id);
+
 create table playlists (
     id uuid not null,
     owner_id uuid not null,
@@ -510,11 +612,17 @@ create table playlists (
     video_ids uuid[] not null default '{}'::uuid[],
     created_at timestamp with time zone not null default now(),
     updated_at timestamp with time zone not null default now(),
+    indexed_title text,
+    words tsvector,
     PRIMARY KEY (id),
     FOREIGN KEY (owner_id) REFERENCES users(id) ON DELETE CASCADE,
     CHECK (visibility = ANY (ARRAY['public'::text, 'unlisted'::text, 'internal'::text, 'private'::text]))
 );
 CREATE INDEX playlists_owner ON playlists USING btree (owner_id, id);
+CREATE INDEX playlists_unindexed ON playlists USING btree (id) WHERE indexed_title IS DISTINCT FROM title;
+CREATE INDEX playlists_visibility ON playlists USING btree (visibility, id);
+CREATE INDEX playlists_words ON playlists USING gin (words) WITH (fastupdate=off);
+CREATE TRIGGER keep_playlist_entries AFTER INSERT OR UPDATE OF video_ids ON playlists FOR EACH ROW EXECUTE FUNCTION keep_playlist_entries();
 
 create table poster_uploads (
     video_id uuid not null,
@@ -895,6 +1003,8 @@ create table users (
     closed_at timestamp with time zone,
     disabled_at timestamp with time zone,
     display_name text,
+    verified_email text,
+    language text,
     PRIMARY KEY (id),
     CHECK (daily_quota >= 0),
     CHECK (role = ANY (ARRAY['viewer'::text, 'user'::text, 'admin'::text]))
@@ -1157,12 +1267,103 @@ create table workers (
 
 create sequence lease_tokens;
 
+create view channel_videos as
+ SELECT s.channel_id,
+    s.video_id
+   FROM streams s
+     JOIN channels c ON c.id = s.channel_id
+     JOIN videos v ON id = s.video_id AND owner_id = c.owner_id
+  WHERE NOT s.is_rehearsal AND NOT (s.has_private_recording AND privacy = 'private'::text);
+
+create view granted_videos as
+ SELECT g.user_id,
+    g.video_id,
+    g.role
+   FROM user_grants g
+  WHERE g.video_id IS NOT NULL
+UNION ALL
+ SELECT g.user_id,
+    p.video_id,
+    g.role
+   FROM user_grants g
+     JOIN playlist_videos p ON p.playlist_id = g.playlist_id
+UNION ALL
+ SELECT g.user_id,
+    c.video_id,
+    g.role
+   FROM user_grants g
+     JOIN channel_videos c ON c.channel_id = g.channel_id
+UNION ALL
+ SELECT u.id AS user_id,
+    p.video_id,
+    u.max_role AS role
+   FROM playlist_videos p
+     JOIN grantees u ON u.id = p.playlist_owner_id
+  WHERE p.added_by IS NOT NULL;
+
+create view grantees as
+ SELECT id,
+        CASE role
+            WHEN 'viewer'::text THEN 'viewer'::text
+            ELSE 'editor'::text
+        END AS max_role
+   FROM users
+  WHERE closed_at IS NULL AND disabled_at IS NULL;
+
+create view linked_videos as
+ SELECT s.id AS link_id,
+    p.video_id
+   FROM share_links s
+     JOIN playlist_videos p ON p.playlist_id = s.playlist_id
+UNION ALL
+ SELECT s.id AS link_id,
+    c.video_id
+   FROM share_links s
+     JOIN channel_videos c ON c.channel_id = s.channel_id;
+
+create view playlist_videos as
+ SELECT e.playlist_id,
+    e.video_id,
+    l.owner_id AS playlist_owner_id,
+    e.added_by
+   FROM playlist_entries e
+     JOIN playlists l ON l.id = e.playlist_id
+     JOIN videos v ON id = e.video_id AND (owner_id = l.owner_id OR owner_id = e.added_by)
+  WHERE NOT (EXISTS ( SELECT
+           FROM streams s
+          WHERE s.video_id = v.id AND s.has_private_recording AND privacy = 'private'::text));
+
 create view schema_migrations as
  SELECT name,
     checksum,
     applied_at
    FROM applied_migrations
   WHERE refuse_older_release();
+
+create view user_grants as
+ SELECT g.user_id,
+    g.video_id,
+    g.playlist_id,
+    g.channel_id,
+        CASE g.role
+            WHEN 'editor'::text THEN u.max_role
+            ELSE g.role
+        END AS role
+   FROM ( SELECT grants.user_id,
+            grants.video_id,
+            grants.playlist_id,
+            grants.channel_id,
+            grants.role
+           FROM grants
+        UNION ALL
+         SELECT m.user_id,
+            g_1.video_id,
+            g_1.playlist_id,
+            g_1.channel_id,
+            g_1.role
+           FROM grants g_1
+             JOIN group_members m ON m.group_id = g_1.group_id) g
+     JOIN grantees u ON u.id = g.user_id;
 
 create view videos_without_copy as
  SELECT id
@@ -1273,6 +1474,18 @@ begin
         from (select coalesce(max(sequence), -1) as sequence from live_segments where stream_id = stream) last
         where stream_id = stream and (coalesce(held_until <= now(), true) or held_sequence = last.sequence);
     end if;
+end $function$;
+
+CREATE OR REPLACE FUNCTION public.keep_playlist_entries()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'public', 'pg_temp'
+AS $function$
+begin
+    delete from playlist_entries where playlist_id = new.id and video_id <> all(new.video_ids);
+    insert into playlist_entries (playlist_id, video_id) select new.id, unnest(new.video_ids) on conflict do nothing;
+    return null;
 end $function$;
 
 CREATE OR REPLACE FUNCTION public.measure_usage()
