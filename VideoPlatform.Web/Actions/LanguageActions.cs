@@ -8,7 +8,7 @@ namespace VideoPlatform.Web.Actions;
 /// <summary>Keeps the visitor's choice of a language in the browser and in the account.</summary>
 internal static class LanguageActions
 {
-    /// <summary>Only changing the account needs the form's token, so that a visitor without one gets no cookie for reading a page.</summary>
+    /// <summary>Only changing the account needs the form's token, so anonymous visitors need no cookie for it.</summary>
     public static void MapLanguageActions(this WebApplication app) =>
         app.MapPost("/web/language", ChooseAsync).DisableAntiforgery().AddEndpointFilter(ActionResults.ShowRefusalsAsync);
 

@@ -19,7 +19,8 @@ export function countChosen(): void {
   const [form, count] = [document.getElementById('chosen'), chosen().length];
   form?.querySelector('output')?.replaceChildren(t('{0} selected|{0} selected', count));
   for (const button of form?.querySelectorAll<HTMLElement>('[data-audience]') ?? []) {
-    button.dataset.confirm = count > 1 ? `${t('Change who can watch {0} video?|Change who can watch {0} videos?', count)} ${button.dataset.audience}` : '';
+    button.dataset.confirm =
+      count > 1 ? `${t('Change who can watch {0} video?|Change who can watch {0} videos?', count)} ${button.dataset.audience}` : '';
   }
   form?.querySelector('[value=delete]')?.setAttribute('data-confirm', count > 1 ? t('Delete {0} video?|Delete {0} videos?', count) : '');
 }

@@ -73,10 +73,7 @@ public sealed class FormTests(Site site) : IClassFixture<Site>
             [$"/api/v1/auth/{route}", "/api/v1/auth/login"],
             site.Asked.Where(each => each.Path != LanguageChoice.Path).TakeLast(2).Select(asked => asked.Path)
         );
-        Assert.Equal(
-            """{"email":"ada@example.com","password":"new"}""",
-            site.Asked.Where(each => each.Path != LanguageChoice.Path).Last().Body
-        );
+        Assert.Equal("""{"email":"ada@example.com","password":"new"}""", site.Asked.Last(each => each.Path != LanguageChoice.Path).Body);
         Assert.StartsWith("videoplatform-session=new-token;", SessionCookieOf(answer), StringComparison.Ordinal);
     }
 
