@@ -31,7 +31,7 @@ public static class WebClient
         // 1. Common services, the platform's API, the visitor's session.
         builder.AddServiceDefaults(exception => exception is HttpRequestException);
         builder.Services.AddValidatedOptions<WebOptions>(WebOptions.Section);
-        builder.Services.AddPlatformApi().AddSessions().AddSingleton<OpenReports>();
+        builder.Services.AddSingleton<SiteCache>().AddPlatformApi().AddSessions().AddSingleton<OpenReports>();
         builder.AddSingleSignOn();
         builder.Services.AddSingleton<IStringLocalizer<UiTexts>, UiTexts>();
         builder.Services.AddRazorComponents();

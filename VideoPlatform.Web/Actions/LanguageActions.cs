@@ -20,7 +20,7 @@ internal static class LanguageActions
             if (SessionCookie.IsNew(context))
             {
                 var api = context.RequestServices.GetRequiredService<PlatformApi>();
-                if (Catalogue.Find((await api.FindIfAvailableAsync<LanguageChoice>(LanguageChoice.Path))?.Language) is { } language)
+                if (SiteLanguages.Find((await api.FindIfAvailableAsync<LanguageChoice>(LanguageChoice.Path))?.Language) is { } language)
                 {
                     PageLanguage.Remember(context, language);
                 }
@@ -31,7 +31,7 @@ internal static class LanguageActions
 
     private static async Task<IResult> ChooseAsync(HttpContext context, PlatformApi api, IAntiforgery antiforgery, [FromForm] string? tag)
     {
-        var language = Catalogue.Find(tag);
+        var language = SiteLanguages.Find(tag);
         PageLanguage.Remember(context, language);
         if (context.Account() is not null && await antiforgery.IsRequestValidAsync(context))
         {

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Headers;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using VideoPlatform.ServiceDefaults;
-using VideoPlatform.Web.Branding;
 
 namespace VideoPlatform.Web.Api;
 
@@ -170,7 +169,7 @@ internal static class PlatformApiServices
 {
     public static IServiceCollection AddPlatformApi(this IServiceCollection services)
     {
-        services.AddHttpContextAccessor().AddSingleton<SiteCache>().TryAddSingleton(TimeProvider.System);
+        services.AddHttpContextAccessor().TryAddSingleton(TimeProvider.System);
         services
             .AddHttpClient<PlatformApi>(http => http.Timeout = TimeSpan.FromSeconds(30))
             .ConfigurePrimaryHttpMessageHandler(() => new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false });

@@ -10,7 +10,8 @@ public sealed class UiTexts : IStringLocalizer<UiTexts>
 
     public LocalizedString this[string name, params object[] arguments] => new(name, PageLanguage.Current.Say(name, arguments));
 
-    public IEnumerable<LocalizedString> GetAllStrings(bool includeParentCultures) => Catalogue.Template.Select(text => this[text.English]);
+    public IEnumerable<LocalizedString> GetAllStrings(bool includeParentCultures) =>
+        SiteLanguages.Template.Select(text => this[text.English]);
 }
 
 internal static class Marked

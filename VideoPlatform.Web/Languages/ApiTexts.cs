@@ -23,7 +23,7 @@ internal static partial class ApiTexts
 
     /// <returns>A text of the pages or the API in this language; any other text as it is.</returns>
     public static string Translate(this Language language, string text) =>
-        language == Catalogue.English || text.Length > MaxChars || language.Texts.ContainsKey(text)
+        language == SiteLanguages.English || text.Length > MaxChars || language.Texts.ContainsKey(text)
             ? language.Say(text)
             : FindSentences(language, text, 0) ?? text;
 

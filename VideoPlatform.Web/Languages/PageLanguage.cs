@@ -7,15 +7,15 @@ internal static class PageLanguage
 
     private static readonly AsyncLocal<Language> _current = new();
 
-    public static Language Current => _current.Value ?? Catalogue.English;
+    public static Language Current => _current.Value ?? SiteLanguages.English;
 
-    public static Language? Find(string? tag) => Catalogue.Find(tag) ?? PseudoLocale.Find(tag);
+    public static Language? Find(string? tag) => SiteLanguages.Find(tag) ?? PseudoLocale.Find(tag);
 
     public static Language? ChoiceOf(HttpContext context) => Find(context.Request.Cookies[Cookie]);
 
     public static async Task ApplyAsync(HttpContext context, RequestDelegate next)
     {
-        _current.Value = ChoiceOf(context) ?? Catalogue.AcceptedBy(context.Request) ?? Catalogue.English;
+        _current.Value = ChoiceOf(context) ?? SiteLanguages.AcceptedBy(context.Request) ?? SiteLanguages.English;
         context.Response.OnStarting(() =>
         {
             if (context.Response.ContentType?.Split(';')[0] is "text/html" or "application/json")

@@ -14,7 +14,7 @@ internal static partial class PseudoLocale
     private const string Upper = "ÁƁÇÐÉƑĜĤÍĴĶĻṀÑÓÞǪŔŠŢÚṼŴẊÝŽ";
 
     private static readonly Lazy<Language> _language = new(() =>
-        new(Tag, Catalogue.Template.Select(entry => entry with { Forms = Letter().Replace(entry.English, Accented).Split('|') }))
+        new(Tag, SiteLanguages.Template.Select(entry => entry with { Forms = Letter().Replace(entry.English, Accented).Split('|') }))
     );
 
     public static Language? Find(string? tag) => tag == Tag ? _language.Value : null;

@@ -20,7 +20,7 @@ internal static class RequestActors
     private static AuditActor ActorOf(HttpContext context)
     {
         var address = context.Connection.RemoteIpAddress;
-        var language = context.Request.Headers.AcceptLanguage.Count > 0 ? Catalogue.AcceptedBy(context.Request)?.Tag : null;
+        var language = context.Request.Headers.AcceptLanguage.Count > 0 ? SiteLanguages.AcceptedBy(context.Request)?.Tag : null;
         return new(Caller.Of(context.User)?.UserId, address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address, language);
     }
 }

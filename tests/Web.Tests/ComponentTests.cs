@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Localization;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Branding;
 using VideoPlatform.Web.Components;
 using VideoPlatform.Web.Components.Details;
 using VideoPlatform.Web.Components.Streams;
@@ -16,7 +17,7 @@ public sealed class ComponentTests : BunitContext
 
     public ComponentTests()
     {
-        Services.AddPlatformApi().AddSingleton<IStringLocalizer<UiTexts>, UiTexts>();
+        Services.AddSingleton<SiteCache>().AddPlatformApi().AddSingleton<IStringLocalizer<UiTexts>, UiTexts>();
         ComponentFactories.AddStub<AntiforgeryToken>();
     }
 

@@ -12,7 +12,7 @@ internal sealed class CachedRead<T>(TimeProvider time)
 
     /// <summary>Starts a read, or joins the running one. While the database is unavailable, the last result counts.</summary>
     /// <param name="minInterval">The time that must pass between two reads.</param>
-    /// <param name="kept">Is told why the last result was kept.</param>
+    /// <param name="kept">Gets the reason why the last result was kept.</param>
     /// <exception cref="TimeoutException">The database is unavailable, and there is no last result.</exception>
     public Task<T> RefreshAsync(Func<CancellationToken, Task<T>> read, TimeSpan minInterval, Action<string> kept, CancellationToken ct)
     {

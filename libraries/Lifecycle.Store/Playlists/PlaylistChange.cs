@@ -2,7 +2,7 @@ namespace Lifecycle.Store.Playlists;
 
 internal sealed record PlaylistVideo(Guid Id, Guid? OwnerId, bool IsVisible);
 
-/// <summary>Judges a change of a playlist. Adding or removing a video changes its audience, so editors do that only with their own.</summary>
+/// <summary>Checks a playlist's change. Adding or removing a video changes its audience, so editors do that only with their own.</summary>
 /// <param name="videos">Those of both lists that exist or can be restored. The others give up their places.</param>
 internal sealed class PlaylistChange(VideoPlaylist old, VideoPlaylist next, Principal caller, Dictionary<Guid, PlaylistVideo> videos)
 {

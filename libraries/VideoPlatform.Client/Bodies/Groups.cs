@@ -18,9 +18,17 @@ public sealed record MemberLine(int Line, string Text, string Outcome, string? U
 /// <summary>A membership or a grant that waits until its link is used.</summary>
 /// <param name="Url">A path, if the platform does not know its public address.</param>
 /// <param name="Mail"><c>none</c>, <c>pending</c>, <c>sent</c> or <c>failed</c>.</param>
-public sealed record Offer(Guid Id, string Email, string Role, string Url, DateTimeOffset CreatedAt, DateTimeOffset ExpiresAt, string Mail);
+public sealed record OfferInfo(
+    Guid Id,
+    string Email,
+    string Role,
+    string Url,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset ExpiresAt,
+    string Mail
+);
 
-public sealed record OfferList(IReadOnlyList<Offer> Offers, string? Next);
+public sealed record OfferList(IReadOnlyList<OfferInfo> Offers, string? Next);
 
 /// <summary>What a link offers.</summary>
 /// <param name="Kind"><c>group</c>, <c>video</c>, <c>playlist</c> or <c>channel</c>.</param>

@@ -63,8 +63,8 @@ public sealed partial class VideoPlatformClient
     public Task RemoveGroupMemberAsync(Guid groupId, Guid userId, CancellationToken ct = default) =>
         RunAsync(new(Delete, $"/api/v1/groups/{groupId}/members/{userId}"), ct);
 
-    public IAsyncEnumerable<Offer> ListGroupOffersAsync(Guid groupId, CancellationToken ct = default) =>
-        PagesAsync<Offer>($"/api/v1/groups/{groupId}/offers", "offers", ct);
+    public IAsyncEnumerable<OfferInfo> ListGroupOffersAsync(Guid groupId, CancellationToken ct = default) =>
+        PagesAsync<OfferInfo>($"/api/v1/groups/{groupId}/offers", "offers", ct);
 
     public Task WithdrawGroupOfferAsync(Guid groupId, Guid offerId, CancellationToken ct = default) =>
         RunAsync(new(Delete, $"/api/v1/groups/{groupId}/offers/{offerId}"), ct);

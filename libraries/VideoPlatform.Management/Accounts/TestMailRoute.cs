@@ -42,7 +42,7 @@ internal static class TestMailRoute
             return Problems.InvalidField.ToResult("to must be an email address.");
         }
 
-        var language = Catalogue.AcceptedBy(http) ?? Catalogue.English;
+        var language = SiteLanguages.AcceptedBy(http) ?? SiteLanguages.English;
         var text =
             language.Say("An admin has tested that {0} can send mail.", accounts.Value.PublicUrl)
             + LinkMessage.SignatureOf(await site.GetAsync(ct), language);

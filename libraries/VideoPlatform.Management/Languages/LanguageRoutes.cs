@@ -42,10 +42,10 @@ internal static class LanguageRoutes
 
     private static async Task<IResult> SetAsync(LanguageBody body, Caller caller, LanguageStore languages, CancellationToken ct)
     {
-        var tag = Catalogue.Find(body.Language)?.Tag;
+        var tag = SiteLanguages.Find(body.Language)?.Tag;
         if (tag is null && !string.IsNullOrEmpty(body.Language))
         {
-            var offered = string.Join(", ", Catalogue.Offered.Select(language => language.Tag));
+            var offered = string.Join(", ", SiteLanguages.Offered.Select(language => language.Tag));
             return Problems.InvalidField.ToResult($"language must be null or one of: {offered}.");
         }
 

@@ -23,7 +23,7 @@ public sealed partial class MailDispatcher(
     {
         while (IsEnabled && await outbox.ClaimAsync(ct) is { } issued)
         {
-            var language = Catalogue.Find(await languages.FindForMailAsync(issued.Link.Id, ct)) ?? Catalogue.English;
+            var language = SiteLanguages.Find(await languages.FindForMailAsync(issued.Link.Id, ct)) ?? SiteLanguages.English;
             var message = LinkMessage.Create(issued, accounts.Value.PublicUrl, await site.GetAsync(ct), language);
             var failure = await sender.SendAsync(issued.Link.Email, message, _sendWithin, ct);
             var error = failure?.Reason.Replace(issued.Token, "..."); // a spam filter's refusal can quote the link

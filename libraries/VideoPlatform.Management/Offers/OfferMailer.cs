@@ -70,7 +70,7 @@ internal sealed partial class OfferMailer(
 
     private async Task<string> SendAsync(Offer offer, string token, CancellationToken ct)
     {
-        var language = Catalogue.Find(await languages.FindForMailAsync(offer.Id, ct)) ?? Catalogue.English;
+        var language = SiteLanguages.Find(await languages.FindForMailAsync(offer.Id, ct)) ?? SiteLanguages.English;
         var message = Write(offer, token, await site.GetAsync(ct), language);
         if (await sender.SendAsync(offer.Email, message, MailOutbox.Lease / 4, ct) is not { } failure)
         {

@@ -50,11 +50,11 @@ public sealed class SchoolTests(Platform platform) : IAsyncDisposable
         await InspectAsync(pupil, "removed");
         await pupil.Page.GotoAsync("/");
         await Expect(pupil.Page.GetByText(Course)).ToHaveCountAsync(0);
-        Assert.Empty(new[] { admin, teacher, assistant, pupil }.SelectMany(visitor => visitor.Errors));
+        _findings.AddRange(new[] { admin, teacher, assistant, pupil }.SelectMany(visitor => visitor.Errors));
         Assert.True(_findings.Count == 0, string.Join('\n', _findings));
     }
 
-    private static string De(string english, params object[] values) => Catalogue.Find("de")!.Say(english, values);
+    private static string De(string english, params object[] values) => SiteLanguages.Find("de")!.Say(english, values);
 
     private static Task TypeAsync(Visitor visitor, string label, string text) =>
         visitor.TypeAsync(visitor.Page.GetByLabel(De(label)), text);

@@ -26,9 +26,8 @@ public sealed partial class GrantedRouteTests(AllApis apis) : IClassFixture<AllA
             )
             {
                 var filled = Parameter.Replace(path, name => $"{ids.GetValueOrDefault(name.Groups["name"].Value, Guid.NewGuid())}");
-                seen.Add(
-                    $"{string.Join(' ', await Task.WhenAll(tokens.Select(token => SendAsync(http, method, filled, token))))}  {method} {path}"
-                );
+                var outcomes = await Task.WhenAll(tokens.Select(token => SendAsync(http, method, filled, token)));
+                seen.Add($"{string.Join(' ', outcomes)}  {method} {path}");
             }
         }
 

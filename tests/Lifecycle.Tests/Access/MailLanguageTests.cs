@@ -45,7 +45,7 @@ public sealed class MailLanguageTests(SharedStore shared) : IClassFixture<Shared
         async Task ExpectMailAsync(string to, string tag)
         {
             await mail.LinkAsync(to);
-            Assert.Contains(Catalogue.Find(tag)!.Texts["If you did not expect this mail, you can ignore it."][0], mail.Last);
+            Assert.Contains(SiteLanguages.Find(tag)!.Texts["If you did not expect this mail, you can ignore it."][0], mail.Last);
         }
     }
 }

@@ -140,7 +140,8 @@ public sealed class LowLatencyTests(LiveStack stack) : IClassFixture<LiveStack>
         await stack.Store.ExecuteAsync(
             """
             with people as (
-                insert into users (id, email, password_hash, role) select id, id || '@example.com', '', 'user' from unnest(array[$2, $5]) id),
+                insert into users (id, email, password_hash, role)
+                select id, id || '@example.com', '', 'user' from unnest(array[$2, $5]) id),
             key as (insert into signing_keys (id, owner_id, name, public_key) values ($2, $2, 'test', $3)),
             channel as (
                 insert into channels (id, owner_id, title, visibility, latency, reconnect_seconds, slots, passthrough, is_rehearsal)

@@ -27,7 +27,7 @@ public sealed class ApiTextTests
     public void A_refusal_is_translated_with_its_values(string detail, string expected)
     {
         VideoPlatformException refusal = new(HttpStatusCode.BadRequest, detail) { Code = "empty-file" };
-        Assert.Equal((expected, detail), (_german.Explain(refusal), Catalogue.English.Explain(refusal)));
+        Assert.Equal((expected, detail), (_german.Explain(refusal), SiteLanguages.English.Explain(refusal)));
     }
 
     [Fact]
@@ -37,7 +37,7 @@ public sealed class ApiTextTests
         foreach (var (_, text) in TextTemplate.ApiTexts())
         {
             object[] values = [.. Enumerable.Range(0, 6).Select(_ => random.Next() >> random.Next(31))];
-            Assert.Equal(pseudo.Say(text, values), pseudo.Translate(Catalogue.English.Say(text, values)));
+            Assert.Equal(pseudo.Say(text, values), pseudo.Translate(SiteLanguages.English.Say(text, values)));
         }
     }
 }

@@ -6,7 +6,8 @@ namespace Web.Tests.Languages;
 /// <summary>The sources, the template and the translations have the same texts.</summary>
 public sealed class TextTests
 {
-    public static TheoryData<string> Translations => [.. Catalogue.Offered.Except([Catalogue.English]).Select(language => language.Tag)];
+    public static TheoryData<string> Translations =>
+        [.. SiteLanguages.Offered.Except([SiteLanguages.English]).Select(language => language.Tag)];
 
     [Fact]
     public void The_template_has_the_texts_of_the_sources()
@@ -39,9 +40,9 @@ public sealed class TextTests
     [MemberData(nameof(Translations))]
     public void A_language_has_every_text_with_its_forms_and_placeholders(string tag)
     {
-        var language = Catalogue.Find(tag)!;
+        var language = SiteLanguages.Find(tag)!;
         var plurals = Enumerable.Range(0, 200).Append(1_000_000).Max(count => language.FormOf(count)) + 1;
-        var texts = Catalogue.Template.Select(entry => entry.English).ToList();
+        var texts = SiteLanguages.Template.Select(entry => entry.English).ToList();
         AssertNone(
             from text in texts
             let forms = language.Texts.GetValueOrDefault(text, [])

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http;
 namespace VideoPlatform.ServiceDefaults.Languages;
 
 /// <summary>The languages in the folder <c>Translations</c>, and the choice among them.</summary>
-public static class Catalogue
+public static class SiteLanguages
 {
     private const int MaxAccepted = 20;
 
@@ -15,7 +15,7 @@ public static class Catalogue
     /// <summary>What people can choose.</summary>
     public static IReadOnlyList<Language> Offered { get; } =
     [
-        .. typeof(Catalogue)
+        .. typeof(SiteLanguages)
             .Assembly.GetManifestResourceNames()
             .Where(file => Path.GetExtension(file) == ".po")
             .Select(file => new Language(Path.GetFileNameWithoutExtension(file), Read(file)))
@@ -42,7 +42,7 @@ public static class Catalogue
 
     private static IReadOnlyList<PoEntry> Read(string file)
     {
-        using StreamReader reader = new(typeof(Catalogue).Assembly.GetManifestResourceStream(file)!);
+        using StreamReader reader = new(typeof(SiteLanguages).Assembly.GetManifestResourceStream(file)!);
         return PoFile.Read(reader.ReadToEnd());
     }
 }
