@@ -15,7 +15,7 @@ internal static partial class ApiTexts
     /// <summary>The most specific first.</summary>
     private static readonly (string English, string[] Pieces)[] _known =
     [
-        .. Catalogue
+        .. SiteLanguages
             .Template.Where(entry => entry.Sources.Any(file => file is "api-texts.txt" or "Problems.cs"))
             .Select(entry => (entry.English, Pieces: Language.Placeholder.Replace(entry.English, "\0").Split('\0')))
             .OrderByDescending(known => known.Pieces.Sum(piece => piece.Length)),

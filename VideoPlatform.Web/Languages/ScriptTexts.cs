@@ -35,7 +35,7 @@ internal static class ScriptTexts
 
     private static (byte[] Script, string Version) Write(Language language)
     {
-        var texts = Catalogue
+        var texts = SiteLanguages
             .Template.Where(entry => entry.Sources.Any(file => Path.GetExtension(file) is ".js" or ".ts"))
             .Where(entry => language.Texts.ContainsKey(entry.English))
             .ToDictionary(entry => entry.English, entry => language.Texts[entry.English], StringComparer.Ordinal);
