@@ -4,6 +4,26 @@ namespace Worker.Tests.CommandLine;
 public sealed class ShareCommandTests(Servers servers)
 {
     [Fact]
+    public async Task An_export_names_the_videos_of_editors_that_it_leaves_out()
+    {
+        await using ToolPlatform platform = new(await servers.CreateStoreAsync(Ct));
+        await platform.StartApiAsync();
+        await platform.RegisterAsync();
+        var id = Guid.NewGuid();
+        await platform.Store.ExecuteAsync(
+            """
+            with editor as (insert into users (id, email, password_hash, role) values ($1, 'editor@example.com', '', 'user')),
+            video as (insert into videos (id, state, file_name, source_bytes, owner_id) values ($1, 'READY', 'a.mp4', 1, $1))
+            insert into playlists (id, owner_id, title, video_ids) select $1, id, 'Cells', array[$1] from users
+            """,
+            id
+        );
+        await platform.Store.ExecuteAsync("update playlist_entries set added_by = $1", id);
+
+        Assert.Matches($"ignored +Cells/{id}", await platform.RunAsync(0, "export", Testing.Media.Sources.NewFolder("export")));
+    }
+
+    [Fact]
     public async Task An_admin_creates_a_group_and_gets_the_link_of_an_invitation()
     {
         await using ToolPlatform platform = new(await servers.CreateStoreAsync(Ct));

@@ -33,16 +33,19 @@ internal sealed class LibraryExport(VideoPlatformClient client, MoveReport repor
             });
         }
 
-        var playlists = client
-            .ListPlaylistsAsync(ct)
-            .Reverse()
-            .Select(each => new FolderPlaylist(
-                each.Title,
-                [.. each.VideoIds.Where(names.ContainsKey).Select(id => names[id])],
-                each.Description,
-                each.Visibility
-            ));
-        await FolderJson.WriteAsync(Path.Combine(folder, FolderNames.Playlists), await playlists.ToListAsync(ct), ct);
+        var own = await client.ListPlaylistsAsync(ct).Reverse().ToListAsync(ct);
+        foreach (var (title, id) in own.SelectMany(each => each.VideoIds.Except(names.Keys), (each, id) => (each.Title, id)))
+        {
+            report.Add($"{title}/{id}", "ignored", detail: "This video of the playlist belongs to another account, which can export it.");
+        }
+
+        var playlists = own.Select(each => new FolderPlaylist(
+            each.Title,
+            [.. each.VideoIds.Where(names.ContainsKey).Select(id => names[id])],
+            each.Description,
+            each.Visibility
+        ));
+        await FolderJson.WriteAsync(Path.Combine(folder, FolderNames.Playlists), playlists.ToList(), ct);
     }
 
     private async Task<string> WriteOriginalAsync(Video video, string path, IProgress<TransferProgress>? progress, CancellationToken ct)
