@@ -92,7 +92,8 @@ public sealed class MemberStore(LifecycleDatabase database)
     }
 
     /// <summary>Adds an account, or changes its role. Ids are public, so a manager does not learn an address in this way.</summary>
-    public async Task<GroupOutcome> SetAsync(GroupEditor editor, Guid userId, string role, CancellationToken ct)
+    /// <param name="role">Without one, a member keeps the current role.</param>
+    public async Task<GroupOutcome> SetAsync(GroupEditor editor, Guid userId, string? role, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         if (await LockedGroup.LockAsync(transaction, editor, ct) is not { } group)
@@ -106,6 +107,7 @@ public sealed class MemberStore(LifecycleDatabase database)
         }
 
         var held = await group.RoleOfAsync(userId, ct);
+        role ??= held ?? Group.Member;
         if (held == Group.Manager && role != held)
         {
             await group.EndLinksOfAsync(userId, ct);

@@ -97,7 +97,8 @@ internal static class MemberRoutes
             groupId,
             async editor =>
                 RoleOf(request?.Role) is { } role
-                    ? RefusalOf(await members.SetAsync(editor, IdOf(userId), role, ct)) ?? Results.NoContent()
+                    ? RefusalOf(await members.SetAsync(editor, IdOf(userId), request?.Role is null ? null : role, ct))
+                        ?? Results.NoContent()
                     : NoRole,
             ct
         );

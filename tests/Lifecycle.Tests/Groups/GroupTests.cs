@@ -34,11 +34,12 @@ public sealed class GroupTests(SharedStore shared, TokenIssuer provider) : IClas
         );
         Assert.Equal(2, (await group.Manager.Client.GetGroupAsync(group.Id, Ct)).MemberCount);
 
+        await group.Admin.ExpectAsync($"PUT {group.Path}/members/{group.Manager.Id}", null, "204"); // keeps the role
         await group.Manager.Http.ExpectAsync($"DELETE {membership}", null, "204");
         Assert.Null(await group.MemberAsync(pupil));
         await group.Admin.ExpectAsync($"DELETE {group.Path}", null, "204");
         Assert.Equal(
-            "group.create group.set_member group.update group.set_member group.remove_member group.delete",
+            "group.create group.set_member group.update group.set_member group.set_member group.remove_member group.delete",
             await shared.Store.ActionsOfAsync(group.Id)
         );
     }
