@@ -15,7 +15,13 @@ public sealed partial class Language
     public Language(string tag, IEnumerable<PoEntry> entries)
     {
         Tag = tag;
-        Texts = entries.Where(each => each.Forms.Count > 0).ToDictionary(each => each.English, each => each.Forms, StringComparer.Ordinal);
+        PoEntry[] translated = [.. entries.Where(each => each.Forms.Count > 0)];
+        if (translated.CountBy(each => each.English, StringComparer.Ordinal).FirstOrDefault(each => each.Value > 1).Key is { } repeated)
+        {
+            throw new FormatException($"{tag}.po has msgid \"{repeated}\" more than once. Keep one.");
+        }
+
+        Texts = translated.ToDictionary(each => each.English, each => each.Forms, StringComparer.Ordinal);
         var header = Texts.GetValueOrDefault("")?[0] ?? "";
         _plural = PluralRule.Parse(header.Split("plural=") is [_, var rule] ? rule.Split(';', '\n')[0] : "n != 1");
 

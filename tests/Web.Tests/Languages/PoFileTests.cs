@@ -61,6 +61,10 @@ public sealed class PoFileTests
     }
 
     [Fact]
+    public void A_repeated_text_is_refused() =>
+        Assert.Throws<FormatException>(() => new Language("pl", PoFile.Read($"{Polish}\n\n{Polish}")));
+
+    [Fact]
     public void A_damaged_file_works_or_is_refused_with_a_reason()
     {
         for (var round = 0; round < 2000; round++)
