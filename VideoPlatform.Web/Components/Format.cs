@@ -25,7 +25,7 @@ internal static class Format
         seconds switch
         {
             null => "",
-            < 10 => Say("{0} s", seconds, "0.0"),
+            > 0 and < 10 => Say("{0} s", seconds, "0.0"),
             < 90 => Say("{0} s", seconds, "0"),
             < 7200 => Say("{0} min", seconds / 60, "0"),
             _ => Say("{0} h", seconds / 3600, "#,0.#"),

@@ -69,9 +69,10 @@ function complain(form, message) {
   form.querySelector(':scope > [role=alert]')?.remove();
   if (!message) return;
   if (form.matches('.inline-form') || !form.querySelector('input:not([type=hidden]), textarea')) return toast(message, true);
-  const box = Object.assign(document.createElement('p'), { className: 'problem', role: 'alert' });
+  const box = Object.assign(document.createElement('p'), { className: 'problem refusal', role: 'alert' });
   form.append(box);
   box.textContent = message;
+  box.scrollIntoView({ block: 'nearest' });
 }
 
 let query = location.search;

@@ -17,6 +17,7 @@ public sealed class FormatTests
 
     [Theory]
     [InlineData(null, "")]
+    [InlineData(0.0, "0 s")]
     [InlineData(0.42, "0.4 s")]
     [InlineData(42.0, "42 s")]
     [InlineData(720.0, "12 min")]

@@ -140,6 +140,22 @@ public sealed class StudioTests : IClassFixture<Site>
         Assert.Equal((HttpStatusCode.Redirect, "/courses"), (status, $"{response.Headers.Location}"));
     }
 
+    [Theory]
+    [InlineData("admin", "0194720e-8c10-7b5e-9d3a-2f6b1c0e4a71", $"/videos/{Id}", "Add to playlist", true)]
+    [InlineData("admin", Course, $"/videos/{Id}", "Add to playlist", false)]
+    [InlineData("viewer", Course, "/library", "href=\"/upload\"", false)]
+    public async Task An_account_is_offered_only_what_it_may_do(string role, string owner, string page, string offer, bool expected)
+    {
+        await using Site site = new();
+        await site.InitializeAsync();
+        site.Answer("/api/v1/auth/me", 200, Fixtures.Me.Replace("\"user\"", $"\"{role}\"", StringComparison.Ordinal));
+        site.Answer("/api/v1/videos", 200, """{"videos":[]}""");
+        site.Answer(VideoApi, 200, Fixtures.Video);
+        site.Answer($"{VideoApi}/access", 200, $$"""{"owner":{"id":"{{owner}}"},"visibility":"public"}""");
+        var (status, html, _) = await site.OpenAsync(page);
+        Assert.Equal((HttpStatusCode.OK, expected), (status, html.Contains(offer, StringComparison.Ordinal)));
+    }
+
     [Fact]
     public async Task A_trim_that_ends_before_it_starts_is_explained()
     {
