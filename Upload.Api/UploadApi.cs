@@ -11,6 +11,7 @@ using Upload.Api.Uploads.Forms;
 using Upload.Api.Uploads.Sessions;
 using Upload.Api.Uploads.Tokens;
 using Upload.Api.Uploads.Tus;
+using VideoPlatform.Management.Lti;
 using VideoPlatform.Management.Requests;
 
 namespace Upload.Api;
@@ -55,13 +56,15 @@ public static class UploadApi
         );
         app.UseServiceDefaults();
         app.UseWebSockets(StatusSocket.Options);
-        app.UseAuthentication().UseUploadTokens().UseRateLimits([.. RateLimited]).UseAuthorization().UseViewerAccess().UseRequestFields();
+        app.UseAuthentication().UseUploadTokens().UseLtiSessions();
+        app.UseRateLimits([.. RateLimited]).UseAuthorization().UseViewerAccess().UseRequestFields();
 
         // 5. The routes of each feature.
         app.MapFormUploads();
         app.MapUploadSessions();
         app.MapTus();
         app.MapUploadTokens();
+        app.MapLtiUploads();
         app.MapImports();
         app.MapChunkUploads();
         app.MapStatus();

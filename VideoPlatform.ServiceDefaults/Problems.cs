@@ -42,6 +42,7 @@ public static class Problems
         400,
         "The caption file cannot be read; the detail names the line."
     );
+    public static readonly Problem LtiRefused = new("lti-refused", 400, "The learning platform's message was refused.");
     public static readonly Problem MalformedBody = new("malformed-body", 400, "The request body could not be read.");
     public static readonly Problem MalformedHeader = new("malformed-header", 400, "A request header could not be read.");
     public static readonly Problem DigestMismatch = new(
@@ -67,6 +68,11 @@ public static class Problems
     );
     public static readonly Problem WrongLogin = new("wrong-login", 401, "Email or password is wrong.");
     public static readonly Problem SharePassword = new("share-password", 401, "The link's password is missing or wrong.");
+    public static readonly Problem LtiSessionEnded = new(
+        "lti-session-ended",
+        401,
+        "This page has expired. Open it again from your course."
+    );
     public static readonly Problem InvalidIdentity = new(
         "invalid-identity",
         401,
@@ -102,6 +108,8 @@ public static class Problems
     public static readonly Problem UnknownJob = new("unknown-job", 404, "There is no such job.");
     public static readonly Problem UnknownImport = new("unknown-import", 404, "There is no such import.");
     public static readonly Problem UnknownDeadLetter = new("unknown-dead-letter", 404, "There is no such entry in the dead letter queue.");
+    public static readonly Problem UnknownLtiPlatform = new("unknown-lti-platform", 404, "There is no such learning platform.");
+    public static readonly Problem UnknownLtiUse = new("unknown-lti-use", 404, "No such course links to your videos.");
     public static readonly Problem UnknownWebhook = new("unknown-webhook", 404, "There is no such webhook.");
     public static readonly Problem UnknownDelivery = new("unknown-delivery", 404, "There is no such delivery of this webhook.");
     public static readonly Problem UnknownUser = new("unknown-user", 404, "There is no such account.");
@@ -133,6 +141,11 @@ public static class Problems
     public static readonly Problem EmailTaken = new("email-taken", 409, "An account with this email address already exists.");
     public static readonly Problem GroupNameTaken = new("group-name-taken", 409, "A group with this name already exists.");
     public static readonly Problem GroupFull = new("group-full", 409, "The group cannot have more members and invitations.");
+    public static readonly Problem LtiPlatformTaken = new(
+        "lti-platform-taken",
+        409,
+        "This learning platform is already connected, or too many are."
+    );
     public static readonly Problem IdentityTaken = new(
         "identity-taken",
         409,

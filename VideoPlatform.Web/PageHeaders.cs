@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Options;
 using VideoPlatform.Web.Components;
+using VideoPlatform.Web.Lti;
 
 namespace VideoPlatform.Web;
 
@@ -9,9 +10,9 @@ internal static partial class PageHeaders
 {
     // 'unsafe-inline' for styles: the player's controls (media-chrome) write style elements into their shadow trees.
     // blob: is how hls.js hands segments to the browser.
-    private static string Policy(string self, string ancestors) =>
+    private static string Policy(string self, string ancestors, string forms = "'self'") =>
         $"default-src {self}; script-src {self}; style-src {self} 'unsafe-inline'; img-src {self} data: blob:; media-src {self} blob:; "
-        + $"connect-src {self} ws: wss:; worker-src {self} blob:; object-src 'none'; base-uri 'none'; form-action 'self'; "
+        + $"connect-src {self} ws: wss:; worker-src {self} blob:; object-src 'none'; base-uri 'none'; form-action {forms}; "
         + $"frame-ancestors {ancestors}";
 
     public static void UsePageHeaders(this WebApplication app)
@@ -21,13 +22,15 @@ internal static partial class PageHeaders
             (context, next) =>
             {
                 var isEmbedded = context.Request.Path.StartsWithSegments(EmbedCodes.Prefix, StringComparison.Ordinal);
+                var isLaunched = context.Request.Path.StartsWithSegments(LtiRequests.Prefix, StringComparison.Ordinal);
                 var captures = context.Request.Path.Value?.Split('/') is ["", "live" or "channels", _, ..] ? "self" : ""; // for "Go live"
                 context.Response.OnStarting(() =>
                 {
                     var headers = context.Response.Headers;
                     // In a sandboxed frame, WebKit matches 'self' with nothing.
-                    headers.ContentSecurityPolicy = isEmbedded
-                        ? Policy($"'self' {context.Request.Scheme}://{context.Request.Host.ToUriComponent()}", embedders)
+                    headers.ContentSecurityPolicy =
+                        isEmbedded ? Policy($"'self' {context.Request.Scheme}://{context.Request.Host.ToUriComponent()}", embedders)
+                        : isLaunched ? Policy("'self'", embedders, forms: "*") // deep linking posts to the learning platform
                         : Policy("'self'", "'self'");
                     headers["Permissions-Policy"] = $"camera=({captures}), microphone=({captures}), geolocation=()";
                     if (HashedName().IsMatch(context.Request.Path.Value!) && context.Response.StatusCode == StatusCodes.Status200OK)

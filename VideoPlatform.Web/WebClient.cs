@@ -7,6 +7,7 @@ using VideoPlatform.Web.Api;
 using VideoPlatform.Web.Branding;
 using VideoPlatform.Web.Components;
 using VideoPlatform.Web.Layout;
+using VideoPlatform.Web.Lti;
 using VideoPlatform.Web.Sessions;
 
 namespace VideoPlatform.Web;
@@ -56,6 +57,7 @@ public static class WebClient
             }
         );
         app.UseStatusCodePagesWithReExecute("/error", "?error={0}", createScopeForStatusCodePages: true);
+        app.UseLtiForms();
         app.UseRouting(); // here, so that a failed request can go to /error instead
         app.UsePageHeaders();
         app.Use(app.Services.GetRequiredService<SiteCache>().RenewForPagesAsync);

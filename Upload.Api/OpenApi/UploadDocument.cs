@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.OpenApi;
 using Upload.Api.Status;
 using Upload.Api.Uploads.Tokens;
+using VideoPlatform.Management.Lti;
 using VideoPlatform.Management.Webhooks;
 using static VideoPlatform.OpenApi.SecuritySchemes;
 
@@ -36,6 +37,8 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ["version"] = ("The version's number.", Problems.UnknownVersion),
         ["webhookId"] = ("The webhook's id.", Problems.UnknownWebhook),
         ["deliveryId"] = ("The delivery's id.", Problems.UnknownDelivery),
+        ["platformId"] = ("The learning platform's id.", Problems.UnknownLtiPlatform),
+        ["useId"] = ("The id of a course's use.", Problems.UnknownLtiUse),
         ["sessionId"] = ("The upload_session_id from the response to the upload.", Problems.UnknownUpload),
         ["tokenId"] = ("The upload token's id.", Problems.UnknownUploadToken),
         ["fileId"] = ("The upload's id: the last path segment of the Location from its creation.", Problems.UnknownUpload),
@@ -117,7 +120,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ];
         var isAuthorized = metadata.GetMetadata<IAuthorizeData>() is not null && metadata.GetMetadata<IAllowAnonymous>() is null;
         return isAuthorized || metadata.Contains(UploadTokenAccess.Access) ? [.. any]
-            : metadata.GetMetadata<RouteAccess>() is null ? []
+            : metadata.GetMetadata<RouteAccess>() is null || LtiAccess.NeedsLaunch(metadata) ? []
             : [null, .. any];
     }
 

@@ -34,8 +34,10 @@ internal static class ActionRoutes
         own.MapRestreamActions();
         own.MapChannelActions();
         own.MapWebhookActions();
+        own.MapLtiActions();
         own.MapGet("/events", EventsAsync);
         app.MapGet("/oembed", OEmbed.AnswerAsync);
+        app.MapGet("/lti/jwks", LtiActions.KeysAsync);
     }
 
     private static void MapVideos(RouteGroupBuilder own)

@@ -161,6 +161,7 @@ if (document.querySelector('[data-chart]')) import('./chart.js');
 if (document.querySelector('a[href$="?tab=edit"], [data-editing]')) import('./editing.ts');
 if (document.querySelector('[data-whip]')) import('./studio/panel.ts');
 if (document.querySelector('[data-zone]')) import('./studio/zone.ts');
+if (document.querySelector('[data-lti]')) import('./lti/start.ts');
 if (document.querySelector('[data-live-status]')) import('./audience.ts');
 if (document.querySelector('[data-link]')) import('./link.ts');
 if (document.querySelector('[data-add-members]')) import('./groups.ts');

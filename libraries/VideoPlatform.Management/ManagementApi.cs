@@ -17,6 +17,7 @@ using VideoPlatform.Management.Groups;
 using VideoPlatform.Management.Jobs;
 using VideoPlatform.Management.Languages;
 using VideoPlatform.Management.Limiting;
+using VideoPlatform.Management.Lti;
 using VideoPlatform.Management.Moderation;
 using VideoPlatform.Management.Monitoring;
 using VideoPlatform.Management.Offers;
@@ -37,6 +38,7 @@ public static class ManagementApi
         services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddJobStore().AddWebhookStore().AddMonitoringStore();
         services.AddCaptions();
         services.AddGroups().AddOffers();
+        services.AddLti();
         services.AddEditing();
         services.AddModeration().AddUsage().AddAudit().AddSite();
         services.AddChapters().AddAuthors().AddLanguages().AddPlaylists().AddShareLinks().AddGrants();
@@ -88,6 +90,7 @@ public static class ManagementApi
         routes.MapAnalytics();
         routes.MapAudit();
         routes.MapWebhooks();
+        routes.MapLti();
         routes.MapMonitoring();
         routes.MapTestMail();
         routes.MapInvitationBatch();

@@ -21,6 +21,7 @@ RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or se
     ChannelCommands.All(),
     GroupCommands.All(),
     JobCommands.All(),
+    LtiCommands.All(),
     LibraryCommands.Export(),
     MailCommand.Test(),
     SiteCommand.Define(),

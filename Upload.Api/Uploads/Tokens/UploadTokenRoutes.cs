@@ -11,7 +11,7 @@ namespace Upload.Api.Uploads.Tokens;
 /// </summary>
 public static class UploadTokenRoutes
 {
-    private const string TokenExample = $$"""
+    internal const string TokenExample = $$"""
         "id":"{{Example.Key}}","created_at":"2025-01-17T10:00:00Z","expires_at":"2025-01-17T11:00:00Z","max_bytes":1073741824,
         "title":"Application of Jane Doe","visibility":"private"
         """;
@@ -65,7 +65,7 @@ public static class UploadTokenRoutes
             .Returns(204, "Revoked, on every replica. Its unfinished upload is removed; a finished video stays.");
     }
 
-    private static async Task<IResult> CreateAsync(
+    internal static async Task<IResult> CreateAsync(
         UploadTokenRequest? request,
         HttpRequest http,
         Caller caller,

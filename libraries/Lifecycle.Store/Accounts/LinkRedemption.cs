@@ -35,6 +35,7 @@ public sealed class LinkRedemption(LifecycleDatabase database)
                     [id, keepsIdentity],
                     ct
                 );
+                await transaction.Connection.ExecuteAsync("delete from lti_identities where user_id = $1 and is_connected", [id], ct);
                 await transaction.AuditAsync("user.reset_password", id, ct);
                 return await UserStore.SetPasswordAsync(transaction, id, passwordHash, ct);
             },

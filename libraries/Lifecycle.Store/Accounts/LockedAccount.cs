@@ -79,6 +79,7 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
         await ExecuteAsync(
             """
             with silenced as (delete from webhooks where owner_id = $1), disconnected as (delete from identities where user_id = $1),
+                unlaunched as (delete from lti_identities where user_id = $1),
                 unrelayed as (
                     delete from restream_targets where stream_id = any(array(select id from streams where owner_id = $1))
                         or channel_id = any(array(select id from channels where owner_id = $1))

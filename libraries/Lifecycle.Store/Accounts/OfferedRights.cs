@@ -55,7 +55,7 @@ internal static class OfferedRights
                 insert into group_members as m (group_id, user_id, role, offered_to)
                 select group_id, $2, role, lower(email) from taken where group_id is not null
                 on conflict (group_id, user_id) do update
-                set by_sso = false, offered_to = coalesce(m.offered_to, excluded.offered_to),
+                set by_sso = false, lapses_at = null, offered_to = coalesce(m.offered_to, excluded.offered_to),
                     role = case when excluded.role = 'manager' then 'manager' else m.role end),
             raised as (
                 update grants g set role = t.role from taken t where g.user_id = $2 and t.role = 'editor'

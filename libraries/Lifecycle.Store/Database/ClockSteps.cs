@@ -18,6 +18,7 @@ public sealed partial class ClockSteps(LifecycleDatabase database, ILogger<Clock
         ("live_sessions", "held_until"),
         ("streams", "workflow_due"),
         ("imports", "due"),
+        ("lti_scores", "due"),
         ("webhook_deliveries", "lease_until"),
         ("webhook_deliveries", "due"),
         ("idempotency_keys", "lease_until"),

@@ -36,7 +36,7 @@ internal sealed class LockedGroup(LifecycleTransaction transaction, GroupEditor 
         await transaction.Connection.ExecuteAsync(
             """
             insert into group_members as m (group_id, user_id, role, hides_email) values ($1, $2, $3, $4)
-            on conflict (group_id, user_id) do update set role = $3, by_sso = false, hides_email = m.hides_email and $4
+            on conflict (group_id, user_id) do update set role = $3, by_sso = false, lapses_at = null, hides_email = m.hides_email and $4
             """,
             [editor.GroupId, userId, role, hidesEmail],
             ct

@@ -13,7 +13,7 @@ public sealed class ClientContractTests
     /// <summary>Signing in and share links are for browsers. The rest has an equivalent with a method.</summary>
     private const string Omitted =
         "^HEAD |/auth/(close|email|join|link|logins|offer/join|password|share-link|sso)|/public/shared|[.]json$"
-        + "|/queue/stats|/videos/upload|/output/|^PUT /api/v1/webhooks";
+        + "|/auth/lti/|/lti/session|/queue/stats|/videos/upload|/output/|^PUT /api/v1/webhooks";
 
     private readonly List<(string Name, JsonObject Operation)> _operations =
     [

@@ -25,6 +25,7 @@ internal static class Adaptation
         await videos.ExecuteAsync(RenewTokens, [], ct);
         await videos.ExecuteAsync("delete from account_links", [], ct); // they can have been used or revoked since the point
         await videos.ExecuteAsync("delete from offers", [], ct);
+        await videos.ExecuteAsync("delete from lti_codes", [], ct);
         await videos.ExecuteAsync("update video_usage set due = now() where due is not null", [], ct); // a backup has only needed objects
         // It has no replaced versions either. Object cleanup then removes the captions of their files.
         await videos.ExecuteAsync(

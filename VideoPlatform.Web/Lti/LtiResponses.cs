@@ -1,0 +1,17 @@
+namespace VideoPlatform.Web.Lti;
+
+// The bodies of the routes that only these pages call.
+
+public sealed record LtiLoginStep(string Url, string State, string NonceVerifier);
+
+public sealed record LtiVisit(string State, bool CanShare, bool IsConnected, bool IsGraded, Guid? UseId, SharedInfo? Content);
+
+public sealed record LtiChoiceInfo(string Kind, string Id, string Title, DateTimeOffset CreatedAt);
+
+public sealed record LtiChoiceList(IReadOnlyList<LtiChoiceInfo> Choices);
+
+public sealed record LtiUseList(IReadOnlyList<LtiUseInfo> Uses, string? Next);
+
+public sealed record LtiConnectionList(IReadOnlyList<string> Platforms);
+
+public sealed record LtiCodeInfo(string Code);

@@ -1,0 +1,49 @@
+// Keeps a login's secret until its launch, without a cookie: in the platform's postMessage storage, or else in the window's own.
+const answerWithinMs = 2000;
+
+/** `platform` is on the origin of its authorization endpoint, and `storage` is its lti_storage_target. */
+export type Login = { platform?: string; storage?: string; state?: string };
+
+function frameOf(name: string): Window {
+  try {
+    return (name !== '_parent' && (parent as unknown as Record<string, Window>)[name]) || parent;
+  } catch {
+    return parent; // it has no frame of that name
+  }
+}
+
+function askPlatform({ platform, storage, state }: Login, subject: string, value?: string): Promise<{ value?: string } | undefined> {
+  if (!platform || self === top) return Promise.resolve(undefined);
+  const { origin } = new URL(platform);
+  const id = `${subject}-${state}`;
+  return new Promise(resolve => {
+    addEventListener('message', event => {
+      const isAnswer = event.origin === origin && event.data?.subject === `${subject}.response` && event.data.message_id === id;
+      if (isAnswer) resolve(event.data.error ? undefined : event.data);
+    });
+    setTimeout(() => resolve(undefined), answerWithinMs);
+    frameOf(storage || '_parent').postMessage({ subject, message_id: id, key: `lti-${state}`, value }, origin);
+  });
+}
+
+/** Returns false if there is no place for it. */
+export async function put(login: Login, secret: string): Promise<boolean> {
+  if (login.storage && (await askPlatform(login, 'lti.put_data', secret))) return true;
+  try {
+    sessionStorage.setItem(`lti-${login.state}`, secret);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+export async function take(login: Login): Promise<string | undefined> {
+  try {
+    const own = sessionStorage.getItem(`lti-${login.state}`);
+    sessionStorage.removeItem(`lti-${login.state}`);
+    if (own) return own;
+  } catch {
+    // The browser denies this frame all storage.
+  }
+  return (await askPlatform(login, 'lti.get_data'))?.value;
+}

@@ -1,0 +1,82 @@
+using Lifecycle.Store.Lti;
+using Lifecycle.Store.Moderation;
+
+namespace VideoPlatform.Management.Lti;
+
+/// <summary>
+/// Lets an instructor use an existing account inside the learning platform. The code travels from the account to the launch: in the other
+/// direction, a stranger's link would need only one click to connect the stranger.
+/// </summary>
+internal static class LtiConnectionRoutes
+{
+    private const string Sample = """{"code":"k3Jd"}""";
+
+    private static readonly TimeSpan _codeLife = TimeSpan.FromMinutes(10);
+
+    public static void MapLtiConnections(this IEndpointRouteBuilder routes)
+    {
+        var own = routes.MapGroup("/api/v1/auth/lti/connections").RequireAuthorization();
+        own.MapGet("/", ListAsync)
+            .Describe("listLtiConnections", "List the learning platforms that this account has connected")
+            .Returns<LtiConnectionsBody>(200, "All of them.", """{"platforms":["Moodle"]}""");
+        own.MapPost("/", CreateCodeAsync)
+            .Describe("createLtiCode", "Create a code that connects this account")
+            .Note("Needs a login's token.")
+            .Returns<LtiCodeBody>(201, "It works once, for ten minutes.", Sample);
+        own.MapDelete("/", DisconnectAsync)
+            .Describe("disconnectLti", "Disconnect this account from all learning platforms")
+            .Returns(204, "Its launches have ended. Courses keep what it has linked.");
+        routes
+            .MapLtiSession(isForInstructors: true)
+            .MapPost("/account", ConnectAsync)
+            .Describe("connectLti", "Use an existing account for this person's launches")
+            .InLtiSession()
+            .Takes<LtiCodeBody>(Sample)
+            .Returns(204, "Connected. That account now owns what the person has uploaded in launches.")
+            .Fails(Problems.StorageQuotaExceeded);
+    }
+
+    private static async Task<IResult> ListAsync(Caller caller, LtiIdentities identities, CancellationToken ct) =>
+        PlainJson.Answer(new LtiConnectionsBody(await identities.ListAsync(caller.UserId, ct)), LtiJson.Default.LtiConnectionsBody);
+
+    private static async Task<IResult> CreateCodeAsync(Caller caller, LtiCodes codes, CancellationToken ct) =>
+        caller.LoginId is null
+            ? Problems.Forbidden.ToResult("This needs a login, not an API key.")
+            : PlainJson.Answer(
+                new LtiCodeBody(await codes.CreateAsync(caller.UserId, LtiCodes.Connect, _codeLife, ct)),
+                LtiJson.Default.LtiCodeBody,
+                statusCode: Status201Created
+            );
+
+    private static async Task<IResult> DisconnectAsync(Caller caller, LtiIdentities identities, CancellationToken ct)
+    {
+        await identities.DisconnectAsync(caller.UserId, ct);
+        return Results.NoContent();
+    }
+
+    private static async Task<IResult> ConnectAsync(
+        LtiCodeBody body,
+        HttpRequest request,
+        LtiCodes codes,
+        LtiIdentities identities,
+        VideoTransfers transfers,
+        CancellationToken ct
+    )
+    {
+        var (session, code) = (request.Launch(), body.Code ?? "");
+        var refusal = Problems.InvalidField.ToResult("The code is wrong, was used or has expired.");
+        if (session.IsConnected || await codes.FindAsync(LtiCodes.Connect, code, ct) is not { } userId || userId == session.User.Id)
+        {
+            return refusal;
+        }
+
+        // The videos move first, so that an interrupted request can be repeated.
+        int? moved;
+        do
+        {
+            moved = await transfers.MoveBatchAsync(session.User.Id, userId, ct);
+        } while (moved == VideoTransfers.Batch);
+
+        return moved is not null && await identities.ConnectAsync(session, code, ct) ? Results.NoContent() : refusal;
+    }
+}

@@ -1,0 +1,72 @@
+using Lifecycle.Store.Lti;
+
+namespace VideoPlatform.Management.Lti;
+
+/// <summary>Owners decide which courses watch. An account that a launch has made has no login, so launches have these routes too.</summary>
+internal static class LtiUseRoutes
+{
+    private const string Sample = $$"""
+        {"uses":[{"id":"{{Example.Entry}}","kind":"video","content_id":"{{Example.Key}}","title":"Cells",
+        "course":"Biology 101 (LTI 5e1b2c7d)","platform":"Moodle","state":"requested"}],{{Example.Next}}}
+        """;
+
+    private static readonly string[] _states = [LtiUses.Requested, LtiUses.Active, LtiUses.Ended];
+
+    public static void MapLtiUses(this IEndpointRouteBuilder routes)
+    {
+        Map(routes.MapGroup("/api/v1/lti").RequireAuthorization(), "");
+        Array.ForEach(Map(routes.MapLtiSession(isForInstructors: true), "InSession"), operation => operation.InLtiSession());
+    }
+
+    private static OperationDoc[] Map(RouteGroupBuilder group, string suffix) =>
+        [
+            group
+                .MapGet("/uses", ListAsync)
+                .Describe($"listLtiUses{suffix}", "List the courses that link to your videos, playlists and channels")
+                .Query("state", "Only those in this state.", _states)
+                .Reads(Parameters.Paging)
+                .Returns<LtiUsesBody>(200, "A page of uses.", Sample),
+            group
+                .MapPut("/uses/{useId}/grant", DecideAsync)
+                .Describe($"allowLtiUse{suffix}", "Let a course watch")
+                .Returns(204, "Its members can watch, and so can those of its copies."),
+            group
+                .MapDelete("/uses/{useId}/grant", DecideAsync)
+                .Describe($"endLtiUse{suffix}", "Refuse or end a course's access")
+                .Returns(204, "Ended. Copies that already have access keep it."),
+        ];
+
+    private static async Task<IResult> ListAsync(
+        Caller? caller,
+        LtiUses uses,
+        string? state,
+        string? after,
+        int? limit,
+        CancellationToken ct
+    )
+    {
+        if (Page.Read(after, limit, out var page) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (state is not null && !_states.Contains(state, StringComparer.Ordinal))
+        {
+            return Problems.InvalidField.ToResult("state must be requested, active or ended.");
+        }
+
+        var (shown, next) = page.Cut(await uses.ListAsync(caller!.UserId, state, page.Below, page.Asked, ct), use => use.Id);
+        return PlainJson.Answer(new LtiUsesBody(shown, next), LtiJson.Default.LtiUsesBody);
+    }
+
+    private static async Task<IResult> DecideAsync(string useId, HttpRequest request, Caller? caller, LtiUses uses, CancellationToken ct)
+    {
+        if (!Guid.TryParseExact(useId, "D", out var id) || !await uses.MayDecideAsync(Caller.PrincipalOf(caller), id, ct))
+        {
+            return Problems.UnknownLtiUse.ToResult();
+        }
+
+        await uses.DecideAsync(id, allows: HttpMethods.IsPut(request.Method), ct);
+        return Results.NoContent();
+    }
+}

@@ -1,0 +1,66 @@
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
+using Lifecycle.Store.Lti;
+using Microsoft.IdentityModel.JsonWebTokens;
+using Microsoft.IdentityModel.Tokens;
+
+namespace VideoPlatform.Management.Lti.Protocol;
+
+/// <summary>Signs the tool's messages. The key is made at its first use, and again if <c>Accounts:Secret</c> cannot decrypt it.</summary>
+internal sealed class ToolKey(LtiKeyStore store, IOptions<AccountOptions> options, TimeProvider time)
+    : SecretCipher(options.Value.KeysFor("lti-key"))
+{
+    private const int Bits = 2048;
+    private const int MessageSeconds = 300;
+
+    private static readonly JsonWebTokenHandler _tokens = new();
+
+    private RsaSecurityKey? _last;
+
+    public async Task<string> SignAsync(JsonObject claims, CancellationToken ct)
+    {
+        var now = time.GetUtcNow().ToUnixTimeSeconds();
+        (claims["iat"], claims["exp"]) = (now - 5, now + MessageSeconds); // a platform whose clock is behind refuses the future
+        return _tokens.CreateToken(claims.ToJsonString(), new SigningCredentials(await GetAsync(ct), SecurityAlgorithms.RsaSha256));
+    }
+
+    public async Task<RsaSecurityKey> GetAsync(CancellationToken ct)
+    {
+        var stored = await store.FindAsync(ct);
+        if (Open(stored) is { } key)
+        {
+            return key;
+        }
+
+        using var created = RSA.Create(Bits);
+        var id = Guid.CreateVersion7();
+        await store.ReplaceAsync(stored, new(id, Encrypt(id, created.ExportPkcs8PrivateKeyPem())), ct);
+        return Open(await store.FindAsync(ct)) ?? throw new InvalidOperationException("Accounts:Secret must be the same in every replica.");
+    }
+
+    /// <summary>Encrypts the key again while <c>Accounts:Secret</c> is being replaced.</summary>
+    public async Task RenewAsync(CancellationToken ct)
+    {
+        if (AreRenewed && await store.FindAsync(ct) is { } stored && Renew(stored.Id, stored.Encrypted) is { } renewed)
+        {
+            await store.ReplaceAsync(stored, stored with { Encrypted = renewed }, ct);
+        }
+    }
+
+    private RsaSecurityKey? Open(StoredLtiKey? stored)
+    {
+        if (_last is { } last && last.KeyId == $"{stored?.Id}")
+        {
+            return last;
+        }
+
+        if (stored is null || Decrypt(stored.Id, stored.Encrypted) is not { } pem)
+        {
+            return null;
+        }
+
+        using var rsa = RSA.Create();
+        rsa.ImportFromPem(pem);
+        return _last = new(rsa.ExportParameters(includePrivateParameters: true)) { KeyId = $"{stored.Id}" };
+    }
+}

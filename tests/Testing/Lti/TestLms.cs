@@ -1,0 +1,180 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.IdentityModel.JsonWebTokens;
+using Microsoft.IdentityModel.Tokens;
+using Xunit;
+
+namespace Testing.Lti;
+
+/// <summary>A learning platform on a loopback port. It verifies what the tool signs, with the keys that the tool publishes.</summary>
+public sealed partial class TestLms : IAsyncDisposable
+{
+    public const string Claim = "https://purl.imsglobal.org/spec/lti/claim/";
+    public const string DeepLinkClaim = "https://purl.imsglobal.org/spec/lti-dl/claim/";
+    public const string ToolConfiguration = "https://purl.imsglobal.org/spec/lti-tool-configuration";
+
+    private const string ScoreScope = "https://purl.imsglobal.org/spec/lti-ags/scope/score";
+
+    private static readonly JsonWebTokenHandler _tokens = new() { SetDefaultTimesOnTokenCreation = false };
+
+    private readonly WebApplication _app = LocalServer.Create();
+    private readonly Uri _toolKeys;
+
+    private TestLms(Uri toolKeys) => _toolKeys = toolKeys;
+
+    /// <summary>On another site than the tool.</summary>
+    public string Issuer => _app.Urls.First().Replace("127.0.0.1", _toolKeys.Host == "localhost" ? "127.0.0.1" : "localhost");
+
+    public string ClientId { get; } = $"{Guid.NewGuid():N}";
+
+    public RsaSecurityKey Key { get; set; } = NewKey();
+
+    public int KeyReads { get; private set; }
+
+    public bool RefusesScores { get; set; }
+
+    public ConcurrentQueue<(string Course, string Person, int Score, string Progress)> Scores { get; } = [];
+
+    /// <summary>What the tool has sent in a dynamic registration.</summary>
+    public JsonObject? Registered { get; private set; }
+
+    /// <summary>The body of a registration by hand.</summary>
+    public object Settings =>
+        new
+        {
+            name = "School",
+            issuer = Issuer,
+            client_id = ClientId,
+            deployment_ids = "1,2",
+            authorization_url = $"{Issuer}/auth",
+            token_url = $"{Issuer}/token",
+            jwks_url = $"{Issuer}/keys",
+        };
+
+    public static async Task<TestLms> StartAsync(Uri toolKeys)
+    {
+        TestLms lms = new(toolKeys);
+        lms.MapServices();
+        lms.MapPages();
+        await lms._app.StartAsync(Ct);
+        return lms;
+    }
+
+    public static RsaSecurityKey NewKey()
+    {
+        using var rsa = RSA.Create(2048);
+        return new(rsa.ExportParameters(includePrivateParameters: true)) { KeyId = $"{Guid.NewGuid()}" };
+    }
+
+    /// <param name="person">An instructor if it begins with "teacher".</param>
+    /// <param name="link">Null for deep linking.</param>
+    public JsonObject ClaimsOf(string person, string course, string? link = null, string? history = null)
+    {
+        var now = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
+        var role = person.StartsWith("teacher", StringComparison.Ordinal) ? "Instructor" : "Learner";
+        return JsonNode
+            .Parse(
+                $$"""
+                {"iss":"{{Issuer}}","aud":"{{ClientId}}","sub":"{{person}}","name":"Zoë Ames","iat":{{now}},"exp":{{now + 300}},
+                "{{Claim}}version":"1.3.0","{{Claim}}deployment_id":"1","{{Claim}}resource_link":{"id":"7"},
+                "{{Claim}}message_type":"{{(link is null ? "LtiDeepLinkingRequest" : "LtiResourceLinkRequest")}}",
+                "{{Claim}}context":{"id":"{{course}}","title":"Biology <{{course}}>"},
+                "{{Claim}}custom":{"link":"{{link}}","context_history":"{{history ?? "$Context.id.history"}}"},
+                "{{DeepLinkClaim}}deep_linking_settings":
+                  {"deep_link_return_url":"{{Issuer}}/return","accept_types":["ltiResourceLink"],"data":"opaque"},
+                "https://purl.imsglobal.org/spec/lti-ags/claim/endpoint":
+                  {"scope":["{{ScoreScope}}"],"lineitem":"{{Issuer}}/item?course={{course}}"},
+                "{{Claim}}roles":["http://purl.imsglobal.org/vocab/lis/v2/membership#{{role}}",
+                  "http://purl.imsglobal.org/vocab/lis/v2/institution/person#Administrator"]}
+                """
+            )!
+            .AsObject();
+    }
+
+    public string Sign(JsonObject claims, SecurityKey? key = null) =>
+        _tokens.CreateToken(claims.ToJsonString(), new SigningCredentials(key ?? Key, key is SymmetricSecurityKey ? "HS256" : "RS256"));
+
+    /// <returns>The custom parameter of the one link in a response to deep linking.</returns>
+    public async Task<string> AcceptLinkAsync(string jwt)
+    {
+        var claims = await VerifyAsync(jwt, Issuer);
+        Assert.Equal("LtiDeepLinkingResponse opaque", $"{claims[$"{Claim}message_type"]} {claims[$"{DeepLinkClaim}data"]}");
+        LastItem = Assert.Single(claims[$"{DeepLinkClaim}content_items"]!.AsArray())!;
+        return $"{LastItem["custom"]!["link"]}";
+    }
+
+    public JsonNode? LastItem { get; set; }
+
+    public ValueTask DisposeAsync() => _app.DisposeAsync();
+
+    private async Task<JsonNode> VerifyAsync(string? jwt, string audience)
+    {
+        using var http = LocalClient.Create(_toolKeys);
+        TokenValidationParameters rules = new()
+        {
+            IssuerSigningKeys = new JsonWebKeySet(await http.GetStringAsync(_toolKeys, Ct)).GetSigningKeys(),
+            ValidIssuer = ClientId,
+            ValidAudience = audience,
+        };
+        var result = await _tokens.ValidateTokenAsync(jwt, rules);
+        Assert.Null(result.Exception);
+        return JsonNode.Parse(Base64UrlEncoder.Decode(((JsonWebToken)result.SecurityToken).EncodedPayload))!;
+    }
+
+    private void MapServices()
+    {
+        _app.MapGet("/keys", () =>
+        {
+            KeyReads++;
+            var key = JsonWebKeyConverter.ConvertFromRSASecurityKey(Key);
+            return new
+            {
+                keys = new[]
+                {
+                    new
+                    {
+                        key.Kty,
+                        key.Kid,
+                        key.N,
+                        key.E,
+                    },
+                },
+            };
+        });
+        _app.MapGet("/openid", (string? issuer) => new
+            {
+                issuer = issuer ?? Issuer,
+                authorization_endpoint = $"{Issuer}/auth",
+                token_endpoint = $"{Issuer}/token",
+                jwks_uri = $"{Issuer}/keys",
+                registration_endpoint = $"{Issuer}/register",
+            });
+        _app.MapPost("/register", (HttpRequest request, JsonObject tool) =>
+        {
+            Assert.Equal("Bearer to-register", request.Headers.Authorization);
+            (tool["client_id"], tool[ToolConfiguration]!["deployment_id"]) = (ClientId, "1");
+            return Registered = tool;
+        });
+        _app.MapPost("/token", async (HttpRequest request) =>
+        {
+            var form = await request.ReadFormAsync(Ct);
+            Assert.Equal($"client_credentials {ScoreScope}", $"{form["grant_type"]} {form["scope"]}");
+            Assert.Equal(ClientId, $"{(await VerifyAsync(form["client_assertion"], $"{Issuer}/token"))["sub"]}");
+            return new { access_token = "to-grade", expires_in = 3600 };
+        });
+        _app.MapPost("/item/scores", (HttpRequest request, string course, JsonObject score) =>
+        {
+            Assert.Equal("Bearer to-grade application/vnd.ims.lis.v1.score+json", $"{request.Headers.Authorization} {request.ContentType}");
+            if (RefusesScores)
+            {
+                return Results.StatusCode(503);
+            }
+
+            Scores.Enqueue((course, $"{score["userId"]}", (int)score["scoreGiven"]!, $"{score["activityProgress"]}"));
+            return Results.NoContent();
+        });
+    }
+}
