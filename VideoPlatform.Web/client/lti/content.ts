@@ -16,9 +16,7 @@ export function say(text: string): void {
   if (status) status.textContent = text;
 }
 
-/** Only these pages can pass a session on. Otherwise a stranger's link could put a visitor into the stranger's account. */
-export const passedSession = (): string =>
-  history.state?.session ?? (document.referrer.startsWith(`${location.origin}/lti/`) ? location.hash.slice(1) : '');
+export const passedSession = (): string => history.state?.session ?? '';
 
 export function enter(session: string, query: string): Promise<void> {
   history.replaceState({ session }, '', path + query);
@@ -51,6 +49,11 @@ root.addEventListener('click', event => {
   const link = (event.target as Element).closest('a');
   if (link?.origin !== location.origin || link.pathname !== path) return;
   event.preventDefault();
-  if (link.search === location.search) location.reload();
-  else location.assign(`${path}${link.search}#${pageHeaders.get(sessionHeader)}`);
+  if (link.search !== location.search) history.pushState(history.state, '', path + link.search);
+  location.reload();
+});
+
+// Entries from pushState share a document, so going back loads nothing by itself.
+addEventListener('popstate', () => {
+  if (passedSession()) location.reload();
 });

@@ -35,8 +35,8 @@ public sealed class LinkRedemption(LifecycleDatabase database)
                     [id, keepsIdentity],
                     ct
                 );
-                await transaction.Connection.ExecuteAsync("delete from lti_identities where user_id = $1 and is_connected", [id], ct);
                 await transaction.AuditAsync("user.reset_password", id, ct);
+                await LaunchAccounts.DisconnectAsync(transaction, id, ct);
                 return await UserStore.SetPasswordAsync(transaction, id, passwordHash, ct);
             },
             verifies: false, // an earlier holder's API keys outlast a reset

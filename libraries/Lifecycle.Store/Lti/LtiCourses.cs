@@ -9,6 +9,17 @@ internal static class LtiCourses
     public static async Task<Guid> JoinAsync(LifecycleTransaction transaction, LtiLaunch launch, Guid userId, CancellationToken ct)
     {
         var groupId = await FindAsync(transaction, launch, ct) ?? await CreateAsync(transaction, launch, ct);
+        if (
+            !await transaction.Connection.ScalarAsync<bool>(
+                "select exists (select from group_members where group_id = $1 and user_id = $2)",
+                [groupId, userId],
+                ct
+            )
+        )
+        {
+            await transaction.AuditAsync("group.set_member", groupId, [("user_id", $"{userId}"), ("role", "member"), ("by", "lti")], ct);
+        }
+
         await transaction.Connection.ExecuteAsync(
             """
             insert into group_members as m (group_id, user_id, role, lapses_at) values ($1, $2, 'member', now() + $3)

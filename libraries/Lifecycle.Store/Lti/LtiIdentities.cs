@@ -55,11 +55,8 @@ public sealed class LtiIdentities(LifecycleDatabase database)
     public async Task DisconnectAsync(Guid userId, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
-        if (await transaction.Connection.ExecuteAsync("delete from lti_identities where user_id = $1 and is_connected", [userId], ct) > 0)
-        {
-            await transaction.AuditAsync("user.disconnect_lti", userId, ct);
-            await transaction.CommitAsync(ct);
-        }
+        await LaunchAccounts.DisconnectAsync(transaction, userId, ct);
+        await transaction.CommitAsync(ct);
     }
 
     /// <summary>Finds or creates the person's account, and locks it.</summary>
@@ -104,7 +101,7 @@ public sealed class LtiIdentities(LifecycleDatabase database)
     {
         var letters = string.Concat($"{launch.PersonName}".Where(char.IsLetter).Take(MaxNameChars));
         var (name, role) = launch.IsInstructor ? (letters.Length > 0 ? letters : "instructor", Role.User) : ("learner", Role.Viewer);
-        var user = (await UserStore.InsertAsync(transaction, $"{name}.{Guid.NewGuid():N}@lti.invalid", "", role, "lti", ct))!;
+        var user = await LaunchAccounts.CreateAsync(transaction, name, role, ct);
         var id = Guid.CreateVersion7();
         await transaction.Connection.ExecuteAsync(
             "insert into lti_identities (id, platform_id, subject, user_id, has_taught) values ($1, $2, $3, $4, $5)",

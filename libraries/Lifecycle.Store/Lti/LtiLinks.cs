@@ -1,7 +1,18 @@
+using Lifecycle.Store.Sharing;
+
 namespace Lifecycle.Store.Lti;
 
 /// <summary>A video, a playlist or a channel.</summary>
-public sealed record LtiTarget(Guid? VideoId = null, Guid? PlaylistId = null, string? ChannelId = null);
+public sealed record LtiTarget(Guid? VideoId = null, Guid? PlaylistId = null, string? ChannelId = null)
+{
+    internal GrantTarget OwnedBy(Guid ownerId) =>
+        new(
+            VideoId is not null ? SharedKind.Video
+                : PlaylistId is not null ? SharedKind.Playlist
+                : SharedKind.Channel,
+            new(ownerId, Visibility.Private, ChannelId ?? $"{VideoId ?? PlaylistId}")
+        );
+}
 
 /// <param name="State">Of its use in one course: active, requested or ended.</param>
 public sealed record LtiLink(Guid Id, LtiTarget Target, bool IsGraded, Guid UseId, string State);
@@ -39,10 +50,20 @@ public sealed class LtiLinks(LifecycleDatabase database)
         );
 
     /// <summary>Lets a course watch the target, which the caller must be allowed to share.</summary>
-    /// <returns>The link's id.</returns>
-    public async Task<Guid> CreateAsync(Guid groupId, LtiTarget target, bool isGraded, CancellationToken ct)
+    public async Task<(GrantOutcome Outcome, Guid LinkId)> CreateAsync(
+        Guid ownerId,
+        Guid groupId,
+        LtiTarget target,
+        bool isGraded,
+        CancellationToken ct
+    )
     {
         await using var transaction = await database.BeginAsync(ct);
+        if (!await LtiUses.LockAsync(transaction, groupId, target.OwnedBy(ownerId), ct))
+        {
+            return (GrantOutcome.TargetChanged, Guid.Empty);
+        }
+
         object?[] values = [target.VideoId, target.PlaylistId, target.ChannelId, isGraded];
         await transaction.Connection.ExecuteAsync(
             "insert into lti_links (video_id, playlist_id, channel_id, is_graded) values ($1, $2, $3, $4) on conflict do nothing",
@@ -54,9 +75,8 @@ public sealed class LtiLinks(LifecycleDatabase database)
             values,
             ct
         );
-        await LtiUses.DecideAsync(transaction, (await UseAsync(transaction.Connection, id, groupId, ct))!.UseId, LtiUses.Allow, ct);
-        await transaction.CommitAsync(ct);
-        return id;
+        var link = await UseAsync(transaction.Connection, id, groupId, ct);
+        return (await LtiUses.DecideAndCommitAsync(transaction, link!.UseId, LtiUses.Allow, ct), id);
     }
 
     public async Task<LtiLink?> FindAsync(LtiSession session, CancellationToken ct)
@@ -66,10 +86,11 @@ public sealed class LtiLinks(LifecycleDatabase database)
     }
 
     /// <summary>Asks the owner about a link in a new course, unless the nearest original that was decided may watch.</summary>
-    internal static async Task FollowAsync(LifecycleTransaction transaction, LtiLaunch launch, Guid groupId, CancellationToken ct)
+    /// <returns>The use that may follow its original.</returns>
+    internal static async Task<Guid?> FollowAsync(LifecycleTransaction transaction, LtiLaunch launch, Guid groupId, CancellationToken ct)
     {
         var connection = transaction.Connection;
-        if (
+        return
             launch.LinkId is { } id
             && await UseAsync(connection, id, groupId, ct) is { State: LtiUses.Requested } link
             && await connection.ScalarAsync<bool>(
@@ -81,11 +102,8 @@ public sealed class LtiLinks(LifecycleDatabase database)
                 [id, launch.PlatformId, launch.DeploymentId, launch.History.ToArray()],
                 ct
             )
-            && await connection.ScalarAsync<bool>("select not is_decided from lti_uses where id = $1 for update", [link.UseId], ct)
-        )
-        {
-            await LtiUses.DecideAsync(transaction, link.UseId, LtiUses.Copy, ct);
-        }
+            ? link.UseId
+            : null;
     }
 
     private static async Task<LtiLink?> UseAsync(NpgsqlConnection connection, Guid id, Guid groupId, CancellationToken ct)

@@ -25,11 +25,25 @@ public sealed record LtiSession(
 public sealed class LtiSessions(LifecycleDatabase database)
 {
     private const long MaxPerPerson = 100;
+    private const int LapseBatch = 500;
 
     private static readonly TimeSpan _life = TimeSpan.FromHours(8);
 
     /// <returns>The session's secret, or null if the account is suspended.</returns>
     public async Task<string?> BeginAsync(LtiLaunch launch, CancellationToken ct)
+    {
+        var admitted = await AdmitAsync(launch, ct);
+        if (admitted is (_, var userId, { } copiedUseId))
+        {
+            // A grant locks the owner's account. Holding the visitor's meanwhile could deadlock with the owner's own launch.
+            await using var transaction = await database.BeginAsync(ct);
+            await LtiUses.DecideAndCommitAsync(transaction.ActingAs(userId), copiedUseId, LtiUses.Copy, ct);
+        }
+
+        return admitted?.Secret;
+    }
+
+    private async Task<(string Secret, Guid UserId, Guid? CopiedUseId)?> AdmitAsync(LtiLaunch launch, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         if (await LtiIdentities.AdmitAsync(transaction, launch, ct) is not var (identityId, user))
@@ -38,7 +52,7 @@ public sealed class LtiSessions(LifecycleDatabase database)
         }
 
         var groupId = await LtiCourses.JoinAsync(transaction, launch, user.Id, ct);
-        await LtiLinks.FollowAsync(transaction, launch, groupId, ct);
+        var copiedUseId = await LtiLinks.FollowAsync(transaction, launch, groupId, ct);
         var secret = AccountLink.NewToken();
         await transaction.Connection.ExecuteAsync(
             """
@@ -67,7 +81,7 @@ public sealed class LtiSessions(LifecycleDatabase database)
             ct
         );
         await transaction.CommitAsync(ct);
-        return secret;
+        return (secret, user.Id, copiedUseId);
     }
 
     /// <returns>Null once it has expired, or its account's credentials, its membership or its deployment have ended.</returns>
@@ -93,7 +107,18 @@ public sealed class LtiSessions(LifecycleDatabase database)
     public async Task DeleteLapsedAsync(CancellationToken ct)
     {
         await database.Source.ExecuteAsync("delete from lti_sessions where expires_at < now()", [], ct);
-        await database.Source.ExecuteAsync("delete from group_members where lapses_at < now()", [], ct);
+        int removed;
+        do
+        {
+            await using var transaction = await database.BeginAsync(ct);
+            removed = await LaunchAccounts.LeaveCoursesAsync(
+                transaction,
+                "(group_id, user_id) in (select group_id, user_id from group_members where lapses_at < now() limit $1 for update)",
+                LapseBatch,
+                ct
+            );
+            await transaction.CommitAsync(ct);
+        } while (removed == LapseBatch);
     }
 
     private static LtiSession Map(NpgsqlDataReader row)

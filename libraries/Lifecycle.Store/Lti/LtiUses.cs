@@ -1,9 +1,22 @@
+using Lifecycle.Store.Sharing;
+
 namespace Lifecycle.Store.Lti;
 
 /// <summary>A course that has a link to a video, a playlist or a channel.</summary>
 /// <param name="Kind">video, playlist or channel.</param>
 /// <param name="State">active, requested or ended.</param>
-public sealed record LtiUse(Guid Id, string Kind, string ContentId, string Title, string Course, string Platform, string State);
+/// <param name="ContextId">The platform's ID of the course. Unlike its title, no instructor chooses it.</param>
+public sealed record LtiUse(
+    Guid Id,
+    string Kind,
+    string ContentId,
+    string Title,
+    string Course,
+    string Platform,
+    string State,
+    string DeploymentId,
+    string ContextId
+);
 
 /// <summary>Keeps the owners' decisions about courses. Only the course's grant gives access, so removing that ends a use too.</summary>
 public sealed class LtiUses(LifecycleDatabase database)
@@ -36,7 +49,7 @@ public sealed class LtiUses(LifecycleDatabase database)
     public Task<List<LtiUse>> ListAsync(Guid ownerId, string? state, Guid? below, int most, CancellationToken ct) =>
         database.Source.ListAsync(
             $"""
-            select u.id, u.kind, u.content_id, u.title, n.name, p.name, {State}
+            select u.id, u.kind, u.content_id, u.title, n.name, p.name, {State}, c.deployment_id, c.context_id
             from {Owned}
             join groups n on n.id = u.group_id join lti_courses c on c.group_id = u.group_id join lti_platforms p on p.id = c.platform_id
             where u.owner_id = $1 and ($2::text is null or {State} = $2) and ($3::uuid is null or u.id < $3) order by u.id desc limit $4
@@ -49,7 +62,9 @@ public sealed class LtiUses(LifecycleDatabase database)
                 row.GetString(3),
                 row.GetString(4),
                 row.GetString(5),
-                row.GetString(6)
+                row.GetString(6),
+                row.GetString(7),
+                row.GetString(8)
             ),
             ct
         );
@@ -58,37 +73,53 @@ public sealed class LtiUses(LifecycleDatabase database)
         await database.Source.ScalarAsync<Guid?>($"select owner_id from {Owned} where id = $1", [id], ct) is { } ownerId
         && caller.May(AccessAction.Manage, new(ownerId, Visibility.Private));
 
-    public async Task DecideAsync(Guid id, bool allows, CancellationToken ct)
+    public async Task<GrantOutcome> DecideAsync(Guid id, bool allows, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
-        await DecideAsync(transaction, id, allows ? Allow : End, ct);
-        await transaction.CommitAsync(ct);
+        return await DecideAndCommitAsync(transaction, id, allows ? Allow : End, ct);
     }
 
-    internal static async Task DecideAsync(LifecycleTransaction transaction, Guid id, string action, CancellationToken ct)
+    internal static async Task<GrantOutcome> DecideAndCommitAsync(
+        LifecycleTransaction transaction,
+        Guid id,
+        string action,
+        CancellationToken ct
+    )
     {
         var connection = transaction.Connection;
-        var (group, content) = await connection.FirstAsync(
-            """
-            update lti_uses set is_decided = true where id = $1
-            returning group_id::text, coalesce(video_id::text, playlist_id::text, channel_id)
-            """,
+        var (groupId, target) = await connection.FirstAsync(
+            $"select group_id, kind, owner_id, content_id from {Owned} where id = $1 and owner_id is not null",
             [id],
-            row => (row.GetString(0), row.GetString(1)),
+            row => (row.GetGuid(0), TargetOf(row.GetString(1), new(row.GetGuid(2), Visibility.Private, row.GetString(3)))),
             ct
         );
-        await (
-            action != End
-                ? connection.ExecuteAsync(
-                    """
-                    insert into grants (id, video_id, playlist_id, channel_id, group_id, role)
-                    select $2, video_id, playlist_id, channel_id, group_id, 'viewer' from lti_uses where id = $1 on conflict do nothing
-                    """,
-                    [id, Guid.CreateVersion7()],
-                    ct
-                )
-                : connection.ExecuteAsync($"delete from grants g using lti_uses u where u.id = $1 and {IsItsGrant}", [id], ct)
-        );
-        await transaction.AuditAsync(action, id, [("group_id", group), ("opens", content)], ct);
+        if (
+            target is null
+            || !await LockAsync(transaction, groupId, target, ct)
+            || (action == Copy && await connection.ScalarAsync<bool>("select is_decided from lti_uses where id = $1", [id], ct))
+        )
+        {
+            return GrantOutcome.TargetChanged;
+        }
+
+        await GrantStore.DecideCourseAsync(transaction, target, groupId, ct);
+        if (action == End)
+        {
+            await GrantStore.RevokeAsync(transaction, target, groupId, ct);
+        }
+        else if (!await GrantStore.AdmitCourseAsync(transaction, target, groupId, ct))
+        {
+            return GrantOutcome.TooMany;
+        }
+
+        await transaction.AuditAsync(action, id, [("group_id", $"{groupId}"), ("opens", target.Resource.Id)], ct);
+        await transaction.CommitAsync(ct);
+        return GrantOutcome.Saved;
     }
+
+    internal static async Task<bool> LockAsync(LifecycleTransaction transaction, Guid groupId, GrantTarget target, CancellationToken ct) =>
+        await GrantStore.LockGranteeAsync(transaction, groupId, ct) is not null && await target.LockAsync(transaction, ct);
+
+    private static GrantTarget TargetOf(string kind, AccessResource resource) =>
+        new(new[] { SharedKind.Video, SharedKind.Playlist, SharedKind.Channel }.Single(each => each.Name == kind), resource);
 }

@@ -37,4 +37,14 @@ public sealed record LtiRegistrationLink(string Url);
 
 /// <param name="Kind">video, playlist or channel.</param>
 /// <param name="State">requested, active or ended.</param>
-public sealed record LtiUseInfo(Guid Id, string Kind, string ContentId, string Title, string Course, string Platform, string State);
+public sealed record LtiUseInfo(
+    Guid Id,
+    string Kind,
+    string ContentId,
+    string Title,
+    string Course,
+    string Platform,
+    string State,
+    string DeploymentId,
+    string ContextId
+);

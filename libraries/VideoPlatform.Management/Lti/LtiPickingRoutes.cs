@@ -21,6 +21,7 @@ internal static class LtiPickingRoutes
             .Describe("createLtiLink", "Let the course watch, and sign the response to deep linking")
             .InLtiSession()
             .Takes<LtiLinkRequest>($$"""{"kind":"video","id":"{{Example.Entry}}","is_graded":true}""")
+            .Fails(Problems.TooManyGrants)
             .Returns<LtiLinkBody>(200, "The response.", """{"return_url":"https://lms.example/return","jwt":"eyJ9.e30.example"}""")
             .Fails(Problems.UnknownRoute);
     }
@@ -63,7 +64,12 @@ internal static class LtiPickingRoutes
             return Problems.UnknownRoute.ToResult("You own no such video, playlist or channel.");
         }
 
-        var linkId = await links.CreateAsync(session.GroupId, target, isGraded, ct);
+        var (outcome, linkId) = await links.CreateAsync(session.User.Id, session.GroupId, target, isGraded, ct);
+        if (LtiUseRoutes.RefusalOf(outcome) is { } notGranted)
+        {
+            return notGranted;
+        }
+
         var item = DeepLinkResponse.ItemOf(linkId, content.Title, isGraded, ToolAddresses.Of(request));
         var jwt = await key.SignAsync(DeepLinkResponse.ClaimsOf(platform, session, item), ct);
         return PlainJson.Answer(new LtiLinkBody(back.Url, jwt), LtiJson.Default.LtiLinkBody);

@@ -1,4 +1,5 @@
 using Lifecycle.Store.Lti;
+using Lifecycle.Store.Sharing;
 
 namespace VideoPlatform.Management.Lti;
 
@@ -7,7 +8,8 @@ internal static class LtiUseRoutes
 {
     private const string Sample = $$"""
         {"uses":[{"id":"{{Example.Entry}}","kind":"video","content_id":"{{Example.Key}}","title":"Cells",
-        "course":"Biology 101 (LTI 5e1b2c7d)","platform":"Moodle","state":"requested"}],{{Example.Next}}}
+        "course":"Biology 101 (LTI 5e1b2c7d)","platform":"Moodle","state":"requested",
+        "deployment_id":"1","context_id":"42"}],{{Example.Next}}}
         """;
 
     private static readonly string[] _states = [LtiUses.Requested, LtiUses.Active, LtiUses.Ended];
@@ -29,7 +31,8 @@ internal static class LtiUseRoutes
             group
                 .MapPut("/uses/{useId}/grant", DecideAsync)
                 .Describe($"allowLtiUse{suffix}", "Let a course watch")
-                .Returns(204, "Its members can watch, and so can those of its copies."),
+                .Returns(204, "Its members can watch, and so can those of its copies.")
+                .Fails(Problems.TooManyGrants),
             group
                 .MapDelete("/uses/{useId}/grant", DecideAsync)
                 .Describe($"endLtiUse{suffix}", "Refuse or end a course's access")
@@ -66,7 +69,14 @@ internal static class LtiUseRoutes
             return Problems.UnknownLtiUse.ToResult();
         }
 
-        await uses.DecideAsync(id, allows: HttpMethods.IsPut(request.Method), ct);
-        return Results.NoContent();
+        return RefusalOf(await uses.DecideAsync(id, allows: HttpMethods.IsPut(request.Method), ct)) ?? Results.NoContent();
     }
+
+    internal static IResult? RefusalOf(GrantOutcome outcome) =>
+        outcome switch
+        {
+            GrantOutcome.Saved => null,
+            GrantOutcome.TooMany => Problems.TooManyGrants.ToResult($"At most {GrantStore.MaxCoursesPerTarget} courses can have access."),
+            _ => Problems.Forbidden.ToResult(),
+        };
 }

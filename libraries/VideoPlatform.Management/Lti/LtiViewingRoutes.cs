@@ -74,7 +74,10 @@ internal static class LtiViewingRoutes
 
         var seconds = ((await contents.FindAsync(link.Target, ct))?.Videos ?? [])
             .Where(video => video.State != VideoState.Failed)
-            .ToDictionary(video => video.Id, video => Math.Max(1, VideoBody.Of(video, request, "").Duration ?? 0));
+            .ToDictionary(
+                video => video.Id,
+                video => VideoBody.Of(video, request, "").Duration ?? (video.State == VideoState.Ready ? 1 : 0)
+            );
         return Guid.TryParse(body.VideoId, out var id) && seconds.ContainsKey(id)
             ? PlainJson.Answer(
                 new LtiProgressBody(await scores.RecordAsync(session, id, parts, seconds, ct)),

@@ -34,6 +34,12 @@ public sealed partial class TestLms : IAsyncDisposable
 
     public int KeyReads { get; private set; }
 
+    public bool RefusesKeys { get; set; }
+
+    public bool HangsOnScores { get; set; }
+
+    public DateTimeOffset LastScoreTime { get; private set; }
+
     public bool RefusesScores { get; set; }
 
     public ConcurrentQueue<(string Course, string Person, int Score, string Progress)> Scores { get; } = [];
@@ -126,9 +132,10 @@ public sealed partial class TestLms : IAsyncDisposable
 
     private void MapServices()
     {
-        _app.MapGet("/keys", () =>
+        _app.MapGet("/keys", (HttpResponse response) =>
         {
             KeyReads++;
+            response.StatusCode = RefusesKeys ? 503 : 200;
             var key = JsonWebKeyConverter.ConvertFromRSASecurityKey(Key);
             return new
             {
@@ -165,14 +172,20 @@ public sealed partial class TestLms : IAsyncDisposable
             Assert.Equal(ClientId, $"{(await VerifyAsync(form["client_assertion"], $"{Issuer}/token"))["sub"]}");
             return new { access_token = "to-grade", expires_in = 3600 };
         });
-        _app.MapPost("/item/scores", (HttpRequest request, string course, JsonObject score) =>
+        _app.MapPost("/item/scores", async (HttpRequest request, string course, JsonObject score) =>
         {
             Assert.Equal("Bearer to-grade application/vnd.ims.lis.v1.score+json", $"{request.Headers.Authorization} {request.ContentType}");
+            if (HangsOnScores)
+            {
+                await new TaskCompletionSource().Task.WaitAsync(request.HttpContext.RequestAborted);
+            }
+
             if (RefusesScores)
             {
                 return Results.StatusCode(503);
             }
 
+            LastScoreTime = (DateTimeOffset)score["timestamp"]!;
             Scores.Enqueue((course, $"{score["userId"]}", (int)score["scoreGiven"]!, $"{score["activityProgress"]}"));
             return Results.NoContent();
         });

@@ -3,6 +3,15 @@ lock table users, videos, channels, playlists in share row exclusive mode; -- in
 alter table group_members add column lapses_at timestamptz; -- set for those who came by a launch
 create index group_members_lapse on group_members (lapses_at) where lapses_at is not null;
 
+create or replace view user_grants as
+select g.user_id, g.video_id, g.playlist_id, g.channel_id, case g.role when 'editor' then u.max_role else g.role end as role
+from (
+    select user_id, video_id, playlist_id, channel_id, role from grants
+    union all
+    select m.user_id, g.video_id, g.playlist_id, g.channel_id, g.role from grants g join group_members m on m.group_id = g.group_id
+    where m.lapses_at is null or m.lapses_at > now()
+) g join grantees u on u.id = g.user_id;
+
 -- The tool's RSA key, encrypted under Accounts:Secret.
 create table lti_key (
     is_only     boolean primary key default true check (is_only),
@@ -21,6 +30,7 @@ create table lti_platforms (
     jwks_url              text not null,
     token_audience        text,
     refused_deployment_id text, -- of the last launch that was valid otherwise
+    grades_paused_until   timestamptz, -- after a timeout
     unique (issuer, client_id)
 );
 
@@ -112,6 +122,7 @@ create table lti_scores (
     line_item   text not null,
     watched     jsonb not null default '{}', -- for each video, a bit for each hundredth
     percent     integer not null default 0 check (percent between 0 and 100),
+    changed_at  timestamptz,                 -- of the percent
     due         timestamptz,                 -- during an attempt, the end of its lease
     lease_token bigint,
     attempts    integer not null default 0,

@@ -39,7 +39,7 @@ internal sealed partial class GradeDispatcher(
             ["scoreMaximum"] = 100,
             ["activityProgress"] = score.Percent == 100 ? "Completed" : "InProgress",
             ["gradingProgress"] = "FullyGraded", // Moodle discards any other score
-            ["timestamp"] = time.GetUtcNow().ToString("yyyy-MM-dd'T'HH:mm:ss.fffzzz", CultureInfo.InvariantCulture),
+            ["timestamp"] = score.ChangedAt.ToString("yyyy-MM-dd'T'HH:mm:ss.fffzzz", CultureInfo.InvariantCulture),
         };
         string? error = null;
         try
@@ -52,6 +52,10 @@ internal sealed partial class GradeDispatcher(
             error = failure.Message;
             _tokens.TryRemove(score.PlatformId, out _);
             Log.Failed(logger, score.PlatformId, error);
+            if (failure.IsTimeout)
+            {
+                await scores.PauseAsync(score.PlatformId, ct);
+            }
         }
 
         await scores.FinishAsync(score, error, ct);

@@ -49,7 +49,10 @@ internal sealed class LmsHttp(WebhookTargets targets) : IDisposable
                     ? "The learning platform's address is not public. Add its host to webhooks:allowedHosts."
                     : $"The learning platform is unavailable: {cause}.",
                 isOutage: true
-            );
+            )
+            {
+                IsTimeout = exception is TaskCanceledException,
+            };
         }
     }
 

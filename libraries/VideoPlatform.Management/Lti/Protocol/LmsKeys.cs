@@ -11,14 +11,19 @@ internal sealed class LmsKeys(LmsHttp http, TimeProvider time)
 {
     private static readonly TimeSpan _freshFor = TimeSpan.FromMinutes(10);
 
+    /// <summary>The age up to which known keys serve while the platform does not deliver its key set.</summary>
+    private static readonly TimeSpan _usableFor = TimeSpan.FromHours(6);
+
     /// <summary>The interval between reads for unknown keys, which anyone can make up.</summary>
     private static readonly TimeSpan _readEvery = TimeSpan.FromSeconds(2);
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, KeySet> _sets = [];
 
-    public Task<IList<SecurityKey>> GetAsync(string url, bool renews)
+    public async Task<IList<SecurityKey>> GetAsync(string url, bool renews)
     {
+        KeySet set;
+        Task<IList<SecurityKey>> reading;
         lock (_gate)
         {
             if (_sets.Count > LtiPlatforms.MaxPlatforms)
@@ -26,10 +31,21 @@ internal sealed class LmsKeys(LmsHttp http, TimeProvider time)
                 _sets.Clear();
             }
 
-            var set = _sets[url] = _sets.GetValueOrDefault(url) ?? new();
-            return !renews && set.Keys is { } keys && time.GetElapsedTime(set.ReadAt) < _freshFor ? Task.FromResult(keys)
+            set = _sets[url] = _sets.GetValueOrDefault(url) ?? new();
+            reading =
+                !renews && set.Keys is { } keys && time.GetElapsedTime(set.ReadAt) < _freshFor ? Task.FromResult(keys)
                 : set.Reading is { IsCompleted: false } running ? running
                 : set.Reading = ReadAsync(url, set);
+        }
+
+        try
+        {
+            return await reading;
+        }
+        catch (LtiException failure)
+            when (failure.IsOutage && !renews && set.Keys is { } known && time.GetElapsedTime(set.ReadAt) < _usableFor)
+        {
+            return known;
         }
     }
 

@@ -5,6 +5,8 @@ public sealed class LtiException(string reason, bool isOutage = false) : Excepti
 {
     public bool IsOutage => isOutage;
 
+    public bool IsTimeout { get; init; }
+
     internal static void Require([System.Diagnostics.CodeAnalysis.DoesNotReturnIf(false)] bool holds, string reason)
     {
         if (!holds)
