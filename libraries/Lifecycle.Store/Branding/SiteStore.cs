@@ -9,7 +9,8 @@ public sealed record SiteSettings(
     string? ImprintUrl,
     string? PrivacyUrl,
     string? TermsUrl,
-    string? LogoVersion
+    string? LogoVersion,
+    bool HasLti = false
 );
 
 public sealed record SiteLogo(byte[] Png, string Version);
@@ -22,11 +23,11 @@ public sealed class SiteStore(LifecycleDatabase database)
     public async Task<SiteSettings> GetAsync(CancellationToken ct) =>
         (
             await database.Source.ListAsync(
-                $"select {Texts}, logo_version from site",
+                $"select {Texts}, logo_version, exists (select from lti_platforms) from site",
                 [],
                 row =>
                 {
-                    return new SiteSettings(At(0), At(1), At(2), At(3), At(4), At(5), At(6));
+                    return new SiteSettings(At(0), At(1), At(2), At(3), At(4), At(5), At(6), row.GetBoolean(7));
 
                     string? At(int column) => row.GetValue(column) as string;
                 },

@@ -9,7 +9,11 @@ public sealed record SiteInfo(
     string? PrivacyUrl = null,
     string? TermsUrl = null,
     string? LogoUrl = null
-);
+)
+{
+    /// <summary>True if a learning platform is connected.</summary>
+    public bool? HasLti { get; init; }
+}
 
 /// <summary>Null leaves a field as it is, and an empty string restores its default.</summary>
 public sealed record SiteEdit(

@@ -5,6 +5,7 @@ namespace VideoPlatform.Management.Branding;
 
 /// <summary>Only `name` is always present.</summary>
 /// <param name="LogoUrl">A path on this site, which changes with the logo.</param>
+/// <param name="HasLti">True if a learning platform is connected.</param>
 public sealed record SiteBody(
     string Name,
     string? AccentColor,
@@ -12,7 +13,8 @@ public sealed record SiteBody(
     string? ImprintUrl,
     string? PrivacyUrl,
     string? TermsUrl,
-    string? LogoUrl
+    string? LogoUrl,
+    bool? HasLti
 );
 
 /// <summary>An absent field stays as it is. Null or an empty string restores its default.</summary>

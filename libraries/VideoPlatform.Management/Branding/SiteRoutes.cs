@@ -52,7 +52,8 @@ internal static class SiteRoutes
             site.ImprintUrl,
             site.PrivacyUrl,
             site.TermsUrl,
-            site.LogoVersion is { } version ? $"{SitePath}/logo?v={version}" : null
+            site.LogoVersion is { } version ? $"{SitePath}/logo?v={version}" : null,
+            site.HasLti ? true : null
         );
         return PlainJson.Answer(body, SiteJson.Default.SiteBody);
     }

@@ -87,7 +87,9 @@ public sealed partial class LtiTests
     public async Task An_admins_link_registers_one_platform_whose_configuration_is_its_own()
     {
         await _admin.ExpectAsync("POST lti/platforms", _lms.Settings, "409 lti-platform-taken");
+        Assert.Contains("has_lti", $"{await _admin.ExpectAsync("GET site", null, "200")}");
         await _admin.ExpectAsync($"DELETE {_platform}", null, "204");
+        Assert.DoesNotContain("has_lti", $"{await _admin.ExpectAsync("GET site", null, "200")}");
         var code = (await _admin.ExpectAsync("POST lti/registration-link", null, "201")).Field("url").Split("code=")[1];
 
         await RegisterAsync("guessed", "", "404 unknown-link");

@@ -59,7 +59,9 @@ internal static class LtiCommands
     }
 
     private static async Task UsesAsync(CommandCall call, CancellationToken ct) =>
-        call.Print.Table(await call.Client.ListLtiUsesAsync(ct: ct).ToListAsync(ct), ["ID", "STATE", "PLATFORM", "COURSE", "TITLE"], each =>
-            [each.Id, each.State, each.Platform, each.Course, each.Title]
+        call.Print.Table(
+            await call.Client.ListLtiUsesAsync(ct: ct).ToListAsync(ct),
+            ["ID", "STATE", "PLATFORM", "DEPLOYMENT", "CONTEXT", "COURSE", "TITLE"],
+            each => [each.Id, each.State, each.Platform, each.DeploymentId, each.ContextId, each.Course, each.Title]
         );
 }
