@@ -76,7 +76,7 @@ internal static class LtiViewingRoutes
             .Where(video => video.State != VideoState.Failed)
             .ToDictionary(
                 video => video.Id,
-                video => VideoBody.Of(video, request, "").Duration ?? (video.State == VideoState.Ready ? 1 : 0)
+                video => Math.Max(VideoBody.Of(video, request, "").Duration ?? 0, video.State == VideoState.Ready ? 1 : 0)
             );
         return Guid.TryParse(body.VideoId, out var id) && seconds.ContainsKey(id)
             ? PlainJson.Answer(
