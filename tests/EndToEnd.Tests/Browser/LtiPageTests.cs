@@ -93,7 +93,11 @@ public sealed class LtiPageTests(Platform platform)
         await page.GotoAsync(course);
         await Expect(frame.GetByText("waiting for its owner")).ToBeVisibleAsync();
 
-        await page.GotoAsync("/library");
+        await Poll.UntilAsync(
+            async () => (await (await page.GotoAsync("/library"))!.TextAsync()).Contains("waiting for your approval"),
+            TimeSpan.FromSeconds(30),
+            "the notice, once the cached site has the platform"
+        );
         await page.GetByText("waiting for your approval").ClickAsync();
         await page.WaitForURLAsync("**/account/courses");
         Assert.Empty(await Axe.FindingsAsync(page));
