@@ -254,11 +254,13 @@ create table group_members (
     offered_to text,
     by_sso boolean not null default false,
     hides_email boolean not null default false,
+    lapses_at timestamp with time zone,
     PRIMARY KEY (group_id, user_id),
     FOREIGN KEY (group_id) REFERENCES groups(id) ON DELETE CASCADE,
     FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE,
     CHECK (role = ANY (ARRAY['member'::text, 'manager'::text]))
 );
+CREATE INDEX group_members_lapse ON group_members USING btree (lapses_at) WHERE lapses_at IS NOT NULL;
 CREATE INDEX group_members_user ON group_members USING btree (user_id, group_id);
 
 create table groups (
@@ -508,6 +510,148 @@ create table logins (
     CHECK (char_length(client) <= 200)
 );
 CREATE INDEX logins_user ON logins USING btree (user_id, id);
+
+create table lti_codes (
+    user_id uuid not null,
+    purpose text not null,
+    hash bytea not null,
+    key_version integer not null,
+    expires_at timestamp with time zone not null,
+    PRIMARY KEY (user_id, purpose),
+    UNIQUE (hash),
+    FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE,
+    CHECK (purpose = ANY (ARRAY['register'::text, 'connect'::text]))
+);
+
+create table lti_courses (
+    group_id uuid not null,
+    platform_id uuid not null,
+    deployment_id text not null,
+    context_id text not null,
+    PRIMARY KEY (group_id),
+    UNIQUE (platform_id, deployment_id, context_id),
+    FOREIGN KEY (group_id) REFERENCES groups(id) ON DELETE CASCADE,
+    FOREIGN KEY (platform_id) REFERENCES lti_platforms(id) ON DELETE CASCADE
+);
+
+create table lti_identities (
+    id uuid not null,
+    platform_id uuid not null,
+    subject text not null,
+    user_id uuid not null,
+    has_taught boolean not null,
+    is_connected boolean not null default false,
+    PRIMARY KEY (id),
+    UNIQUE (platform_id, subject),
+    FOREIGN KEY (platform_id) REFERENCES lti_platforms(id) ON DELETE CASCADE,
+    FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE
+);
+CREATE INDEX lti_identities_user ON lti_identities USING btree (user_id);
+
+create table lti_key (
+    is_only boolean not null default true,
+    id uuid not null,
+    private_key bytea not null,
+    PRIMARY KEY (is_only),
+    CHECK (is_only)
+);
+
+create table lti_links (
+    id uuid not null default gen_random_uuid(),
+    video_id uuid,
+    playlist_id uuid,
+    channel_id text,
+    is_graded boolean not null,
+    PRIMARY KEY (id),
+    FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE,
+    FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE CASCADE,
+    FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE,
+    CHECK (num_nonnulls(video_id, playlist_id, channel_id) = 1)
+);
+CREATE UNIQUE INDEX lti_links_channel ON lti_links USING btree (channel_id, is_graded);
+CREATE UNIQUE INDEX lti_links_playlist ON lti_links USING btree (playlist_id, is_graded);
+CREATE UNIQUE INDEX lti_links_video ON lti_links USING btree (video_id, is_graded);
+
+create table lti_platforms (
+    id uuid not null,
+    name text not null,
+    issuer text not null,
+    client_id text not null,
+    deployment_ids text[] not null,
+    authorization_url text not null,
+    token_url text not null,
+    jwks_url text not null,
+    token_audience text,
+    refused_deployment_id text,
+    grades_paused_until timestamp with time zone,
+    PRIMARY KEY (id),
+    UNIQUE (issuer, client_id)
+);
+
+create table lti_scores (
+    id uuid not null,
+    identity_id uuid not null,
+    group_id uuid not null,
+    link_id uuid not null,
+    line_item text not null,
+    watched jsonb not null default '{}'::jsonb,
+    percent integer not null default 0,
+    changed_at timestamp with time zone,
+    due timestamp with time zone,
+    lease_token bigint,
+    attempts integer not null default 0,
+    sent_at timestamp with time zone,
+    error text,
+    PRIMARY KEY (id),
+    UNIQUE (identity_id, group_id, link_id, line_item),
+    FOREIGN KEY (group_id) REFERENCES lti_courses(group_id) ON DELETE CASCADE,
+    FOREIGN KEY (identity_id) REFERENCES lti_identities(id) ON DELETE CASCADE,
+    FOREIGN KEY (link_id) REFERENCES lti_links(id) ON DELETE CASCADE,
+    CHECK (percent >= 0 AND percent <= 100)
+);
+CREATE INDEX lti_scores_due ON lti_scores USING btree (due) WHERE due IS NOT NULL;
+CREATE INDEX lti_scores_failing ON lti_scores USING btree (group_id) WHERE error IS NOT NULL;
+CREATE INDEX lti_scores_group ON lti_scores USING btree (group_id);
+CREATE INDEX lti_scores_link ON lti_scores USING btree (link_id);
+
+create table lti_sessions (
+    hash bytea not null,
+    identity_id uuid not null,
+    key_version integer not null,
+    group_id uuid not null,
+    is_instructor boolean not null,
+    link_id uuid,
+    line_item text,
+    return_url text,
+    return_data text,
+    takes_grades boolean not null,
+    expires_at timestamp with time zone not null,
+    PRIMARY KEY (hash),
+    FOREIGN KEY (group_id) REFERENCES lti_courses(group_id) ON DELETE CASCADE,
+    FOREIGN KEY (identity_id) REFERENCES lti_identities(id) ON DELETE CASCADE
+);
+CREATE INDEX lti_sessions_expiry ON lti_sessions USING btree (expires_at);
+CREATE INDEX lti_sessions_group ON lti_sessions USING btree (group_id);
+CREATE INDEX lti_sessions_identity ON lti_sessions USING btree (identity_id, expires_at);
+
+create table lti_uses (
+    id uuid not null,
+    group_id uuid not null,
+    video_id uuid,
+    playlist_id uuid,
+    channel_id text,
+    is_decided boolean not null default false,
+    PRIMARY KEY (id),
+    FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE,
+    FOREIGN KEY (group_id) REFERENCES lti_courses(group_id) ON DELETE CASCADE,
+    FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE CASCADE,
+    FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE,
+    CHECK (num_nonnulls(video_id, playlist_id, channel_id) = 1)
+);
+CREATE INDEX lti_uses_group ON lti_uses USING btree (group_id);
+CREATE UNIQUE INDEX lti_uses_channel ON lti_uses USING btree (channel_id, group_id);
+CREATE UNIQUE INDEX lti_uses_playlist ON lti_uses USING btree (playlist_id, group_id);
+CREATE UNIQUE INDEX lti_uses_video ON lti_uses USING btree (video_id, group_id);
 
 create table missing_copies (
     video_id uuid not null,
@@ -1362,7 +1506,8 @@ create view user_grants as
             g_1.channel_id,
             g_1.role
            FROM grants g_1
-             JOIN group_members m ON m.group_id = g_1.group_id) g
+             JOIN group_members m ON m.group_id = g_1.group_id
+          WHERE m.lapses_at IS NULL OR m.lapses_at > now()) g
      JOIN grantees u ON u.id = g.user_id;
 
 create view videos_without_copy as
