@@ -63,6 +63,34 @@ public sealed class FormatFourTests(Servers servers)
             (await Assert.ThrowsAsync<PostgresException>(() => service.ExecuteAsync(sql, [], Ct))).MessageText;
     }
 
+    [Fact]
+    public async Task An_old_link_opens_its_owner_s_videos_and_only_an_unchanged_invited_address_is_verified()
+    {
+        await using var source = NpgsqlDataSource.Create(await FormatThreeAsync());
+        await source.ExecuteAsync(
+            """
+            insert into users (id, email, password_hash, role)
+            select gen_random_uuid(), unnest('{Invited,changed,registered}'::text[]), '', 'user';
+            insert into audit_log (action, resource_id, details)
+            select 'user.create', id, '{"by":"invitation"}' from users where email <> 'registered';
+            insert into audit_log (action, resource_id) select 'user.change_email', id from users where email = 'changed';
+            insert into videos (id, state, owner_id, title) select id, 'READY', id, email from users;
+            insert into playlists (id, owner_id, title, video_ids)
+            select id, id, 'Cells', array(select id from videos) from users where email = 'registered';
+            insert into signing_keys (id, owner_id, name, public_key) select id, id, '', '' from playlists;
+            insert into share_links (id, playlist_id, secret_hash, expires_at) select id, id, '', 'infinity' from playlists;
+            """,
+            [],
+            Ct
+        );
+        using LoggerFactory logs = new();
+        await PlatformDatabase.Videos.MigrateAsync(source, logs, Ct);
+
+        const string Linked = "select string_agg(title, ' ') from linked_videos join videos on id = video_id";
+        Assert.Equal("registered", await source.ScalarAsync<string>(Linked, [], Ct));
+        Assert.Equal("invited", await source.ScalarAsync<string>("select string_agg(verified_email, ' ') from users", [], Ct));
+    }
+
     private async Task<string> FormatThreeAsync()
     {
         var database = await MigratedDatabase.CreateAsync(servers.Postgres, PlatformDatabase.Videos, Ct); // creates the roles
