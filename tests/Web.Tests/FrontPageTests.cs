@@ -39,6 +39,13 @@ public sealed class FrontPageTests : IClassFixture<Site>
     }
 
     [Fact]
+    public async Task A_list_that_fails_is_reported_above_the_others()
+    {
+        _site.Answer("/api/v1/courses", 429, "{}");
+        Assert.Matches("(?s)could not be loaded.*New in your courses", (await _site.OpenAsync("/")).Html);
+    }
+
+    [Fact]
     public async Task A_visitor_without_an_account_gets_no_personal_sections()
     {
         var (_, html, _) = await _site.OpenAsync("/?through=video", isSignedIn: false);
