@@ -46,6 +46,7 @@ internal static class SessionActions
             { }
 
             SessionCookie.Delete(context);
+            PageLanguage.Remember(context, null); // the account keeps it, and people share computers
             return context.Done("Signed out.", "/");
         });
         MapLinks(web.MapGroup("/links"));

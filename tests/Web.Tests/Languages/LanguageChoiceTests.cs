@@ -66,6 +66,14 @@ public sealed class LanguageChoiceTests(Site site) : IClassFixture<Site>
     }
 
     [Fact]
+    public async Task Signing_out_leaves_no_language_for_the_next_person()
+    {
+        site.Answer("/api/v1/auth/logout", 200, "{}");
+        using var response = await site.PostAsync("/web/sign-out", "/upload");
+        Assert.Contains("videoplatform-language=; max-age=0", $"{response.Headers}");
+    }
+
+    [Fact]
     public async Task Scripts_get_only_their_own_texts_in_a_file_that_is_kept()
     {
         site.Language = "de";
