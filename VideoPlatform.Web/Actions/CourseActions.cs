@@ -50,7 +50,7 @@ internal static class CourseActions
             using var deleted = await api.SendAsync(HttpMethod.Delete, $"/api/v1/playlists/{id}", null);
             return context.Done("Deleted.", "/playlists");
         });
-        own.MapPost("/playlists/{id:guid}/add", AddAsync);
+        own.MapPost("/playlists/{id:guid}/add", AddAsync); // released, although pages now post to /videos/batch
         own.MapPost("/playlists/{id:guid}/move/{videoId:guid}", MoveAsync);
         own.MapPost("/playlists/{id:guid}/remove/{videoId:guid}", async (HttpContext context, PlatformApi api, Guid id, Guid videoId) =>
         {
