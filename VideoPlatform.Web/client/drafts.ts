@@ -2,7 +2,7 @@
 import { ask } from './ask.js';
 import { t } from './texts.js';
 
-type Field = HTMLInputElement | HTMLTextAreaElement;
+type Field = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement;
 
 /** An element with data-guarded. Its changes are not in fields and cannot be kept, so opening another tab asks first too. */
 export type Editor = HTMLElement & { hasChanges?: () => boolean };
@@ -12,13 +12,20 @@ const changedEditor = () => [...document.querySelectorAll<Editor>('[data-guarded
 /** The changed values of each form, by its action and the field's name. Other fields keep following what is stored. */
 const drafts = new Map<string, Map<string, string>>();
 
-const fieldsOf = (form: HTMLFormElement) => [...form.querySelectorAll<Field>('input:not([type=hidden]), textarea')];
-const isRadio = (field: Field): field is HTMLInputElement & { type: 'radio' } => field.type === 'radio';
-const isChanged = (field: Field) => (isRadio(field) ? field.checked && !field.defaultChecked : field.value !== field.defaultValue);
+const fieldsOf = (form: HTMLFormElement) => [...form.querySelectorAll<Field>('input:not([type=hidden], [type=file]), textarea, select')];
+const isChoice = (field: Field): field is HTMLInputElement & { type: 'radio' | 'checkbox' } => ['radio', 'checkbox'].includes(field.type);
+const draftOf = (field: Field) => (isChoice(field) && !field.checked ? '' : field.value);
+
+function isChanged(field: Field): boolean {
+  if (field instanceof HTMLSelectElement)
+    return field.value !== (field.querySelector<HTMLOptionElement>('[selected]') ?? field.options[0])?.value;
+  if (!isChoice(field)) return field.value !== field.defaultValue;
+  return field.checked !== field.defaultChecked && (field.checked || field.type === 'checkbox');
+}
 
 function keep(form: HTMLFormElement): void {
   const changed = fieldsOf(form).filter(isChanged);
-  if (changed.length) drafts.set(form.action, new Map(changed.map(field => [field.name, field.value])));
+  if (changed.length) drafts.set(form.action, new Map(changed.map(field => [field.name, draftOf(field)])));
   else drafts.delete(form.action);
   mark(form);
 }
@@ -27,7 +34,7 @@ function restore(form: HTMLFormElement): void {
   for (const field of fieldsOf(form)) {
     const value = drafts.get(form.action)?.get(field.name);
     if (value === undefined) continue;
-    if (isRadio(field)) field.checked = field.value === value;
+    if (isChoice(field)) field.checked = field.value === value;
     else if (field.value !== value) field.value = value; // setting it would move the caret
   }
   mark(form);

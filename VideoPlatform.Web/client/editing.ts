@@ -26,7 +26,7 @@ document.addEventListener('click', ({ target }) => {
   const position = document.querySelector<HTMLVideoElement>('hls-video')?.currentTime ?? 0;
   if (!button || !field) return;
   field.value = timecode(position + Number(button.dataset.position));
-  field.dispatchEvent(new Event('change', { bubbles: true }));
+  for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
 });
 
 document.addEventListener('change', async ({ target }) => {

@@ -35,10 +35,8 @@ form.addEventListener('submit', async event => {
     show(message, '', results);
     find<HTMLInputElement>('[type=file]').value = '';
     // Text with mistakes stays, to be corrected and sent again.
-    if (!details.open) {
-      form.reset();
-      forgetDraft(form);
-    }
+    if (!details.open) form.reset();
+    forgetDraft(form);
     await refresh();
   } catch (failure) {
     show((failure as Error).message, 'problem', []);

@@ -49,6 +49,7 @@ function start(): void {
     const seconds = Math.max(0, Math.min(max, Math.max(min, wanted)));
     handles[side].valueAsNumber = seconds;
     field(side).value = timecode(seconds);
+    field(side).dispatchEvent(new Event('input', { bubbles: true }));
     follow();
     const video = document.querySelector<HTMLVideoElement>('hls-video');
     if (!video?.readyState) return;

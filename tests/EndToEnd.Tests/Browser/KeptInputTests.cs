@@ -31,6 +31,17 @@ public sealed class KeptInputTests(Platform platform)
         var stored = await account.GetAsync($"/api/v1/videos/{video}");
         Assert.Equal("About cells, private", $"{stored.GetProperty("description")}, {stored.GetProperty("visibility")}");
         Assert.False(await page.EvaluateAsync<bool>(AsksBeforeLeaving));
+
+        await visitor.FollowAsync("Edit");
+        await page.GetByLabel("Handle of the start").PressAsync("ArrowRight");
+        await page.CheckAsync("[name=remove_older]");
+        var start = await page.InputValueAsync("[name=start]");
+        await visitor.FollowAsync("Chapters");
+        await Expect(page.GetByLabel("One chapter a line")).ToBeVisibleAsync();
+        await visitor.FollowAsync("Edit");
+        await Expect(page.Locator("[name=remove_older]")).ToBeCheckedAsync();
+        await Expect(page.GetByLabel("Handle of the start")).ToHaveAttributeAsync("aria-valuetext", start);
+        Assert.NotEqual("0:00", start);
         Assert.Empty(visitor.Errors);
     }
 

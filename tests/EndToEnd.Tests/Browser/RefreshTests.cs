@@ -34,6 +34,17 @@ public sealed class RefreshTests(Platform platform)
     }
 
     [Fact]
+    public async Task A_form_keeps_its_error()
+    {
+        await using var visitor = await Visitor.OpenAsync(platform);
+        var page = await ShowAsync(visitor, "<form><p>Old</p><p class='problem refusal'>Wrong</p></form>");
+
+        await RefreshAsync(page, "<form><p>New</p></form>");
+
+        await Assertions.Expect(page.Locator("main p")).ToHaveTextAsync(["New", "Wrong"]);
+    }
+
+    [Fact]
     public async Task Changed_fields_stay_without_the_focus_and_a_reset_shows_what_is_stored_now()
     {
         const string Values = "form => [...new FormData(form).values()].join()";
