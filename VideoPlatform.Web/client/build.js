@@ -9,6 +9,14 @@ const out = from('../wwwroot/assets/');
 for (const old of await readdir(out)) if (old !== '.gitkeep') await rm(out + old);
 const common = { bundle: true, minify: true, target: 'es2022', outdir: out, legalComments: 'linked', logLevel: 'warning' };
 await Promise.all([
-  build({ ...common, entryPoints: ['app.js', 'player.js', 'upload.js'].map(from), format: 'esm', splitting: true, chunkNames: 'part-[hash]' }),
+  // As an entry point, common.ts decides the order in which its modules run.
+  build({
+    ...common,
+    entryPoints: ['common.ts', 'app.js', 'player.js', 'upload.js'].map(from),
+    inject: [from('common.ts')],
+    format: 'esm',
+    splitting: true,
+    chunkNames: 'part-[hash]',
+  }),
   build({ ...common, entryPoints: [from('theme.js'), from('app.css')], format: 'iife' }),
 ]);

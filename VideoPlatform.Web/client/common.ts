@@ -1,0 +1,8 @@
+// The small modules that several scripts use. The build imports this into all of them, or each module would become a file of its own.
+import './ask.js';
+import './drafts.ts';
+import './live.js';
+import './post.js';
+import './times.js';
+import './toast.js';
+import './positions.ts';
