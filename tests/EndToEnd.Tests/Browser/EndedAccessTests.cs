@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using EndToEnd.Tests.Browser.Engines;
 using static Microsoft.Playwright.Assertions;
 
@@ -12,7 +13,10 @@ public sealed class EndedAccessTests(Platform platform)
         using var owner = await Account.NewAsync(platform);
         var video = await Lectures.UploadAsync(platform, owner);
         await Lectures.MakePrivateAsync(owner, video);
-        await using var visitor = await Visitor.OpenAsync(platform, owner);
+        using var pupil = await Account.NewAsync(platform);
+        var grant = $"/api/v1/videos/{video}/access/{(await pupil.GetAsync("/api/v1/auth/me")).GetProperty("id")}";
+        await GrantAsync();
+        await using var visitor = await Visitor.OpenAsync(platform, pupil);
         var (page, failure) = (visitor.Page, visitor.Page.Locator(".failure"));
         await page.GotoAsync($"/watch/{video}");
         await page.Locator("hls-video").EvaluateAsync("video => video.loop = true");
@@ -29,15 +33,21 @@ public sealed class EndedAccessTests(Platform platform)
         await Poll.UntilAsync(CheckNowAsync, left => left == 0, Timely.Within(30), "the checks");
         Assert.False(await page.EvaluateAsync<bool>("window.hasFailed || document.querySelector('hls-video').paused"));
 
-        using var deleted = await owner.Http.DeleteAsync($"/api/v1/videos/{video}", Ct);
+        using var revoked = await owner.Http.DeleteAsync(grant, Ct);
         await Expect(failure.GetByText("no longer available to you")).ToBeVisibleAsync(new() { Timeout = 60_000 });
         await page.Keyboard.PressAsync("k");
         await visitor.VideoAsync("video.paused && video.buffered.length === 0");
 
-        using var restored = await owner.Http.PostAsync($"/api/v1/videos/{video}/restore", null, Ct);
-        await Poll.UntilAsync(TryAgainAsync, isHidden => isHidden, Timely.Within(60), "the restored video");
+        await GrantAsync();
+        await Poll.UntilAsync(TryAgainAsync, isHidden => isHidden, Timely.Within(60), "the new grant");
         await visitor.VideoAsync("!video.paused && video.readyState > 2");
         Assert.Empty(visitor.Errors);
+
+        async Task GrantAsync()
+        {
+            using var granted = await owner.Http.PutAsJsonAsync(grant, new { role = "viewer" }, Ct);
+            granted.EnsureSuccessStatusCode();
+        }
 
         async Task<int> CheckNowAsync()
         {
