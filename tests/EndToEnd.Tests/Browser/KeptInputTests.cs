@@ -34,12 +34,12 @@ public sealed class KeptInputTests(Platform platform)
 
         await visitor.FollowAsync("Edit");
         await page.GetByLabel("Handle of the start").PressAsync("ArrowRight");
-        await page.CheckAsync("[name=remove_older]");
+        await page.CheckAsync("[data-trim] [name=remove_older]");
         var start = await page.InputValueAsync("[name=start]");
         await visitor.FollowAsync("Chapters");
         await Expect(page.GetByLabel("One chapter a line")).ToBeVisibleAsync();
         await visitor.FollowAsync("Edit");
-        await Expect(page.Locator("[name=remove_older]")).ToBeCheckedAsync();
+        await Expect(page.Locator("[data-trim] [name=remove_older]")).ToBeCheckedAsync();
         await Expect(page.GetByLabel("Handle of the start")).ToHaveAttributeAsync("aria-valuetext", start);
         Assert.NotEqual("0:00", start);
         Assert.Empty(visitor.Errors);
