@@ -20,7 +20,13 @@ internal sealed class WatchableVideos(VideoStore videos, PlaybackAccess access, 
             && await videos.FindAsync(id, ct) is { } video
             && await roles.ForVideoAsync(Caller.PrincipalOf(caller), video.Resource, ct) is var account
             && await access.WatchAsync(video.Resource, request, ct, account.AsStranger()) is { } viewer
-            && (viewer.Grant?.Query ?? (await tokens.SignAsync(account, [video], ct)).GetValueOrDefault(id, "")) is var query
+            && (
+                viewer.Grant?.Query
+                ?? (
+                    await tokens.SignAsync(account, [video], new Dictionary<Guid, GrantRole?> { [id] = account.Role }, ct)
+                ).GetValueOrDefault(id, "")
+            )
+                is var query
             && (query.Length > 0 || !video.Fields.Visibility.NeedsToken()) // without an owner, no token can be signed
             ? (video, query, account.RoleFor(video.Resource))
             : null;
