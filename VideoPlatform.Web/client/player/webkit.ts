@@ -31,29 +31,39 @@ function keepSilent(video: HTMLVideoElement): void {
   apply({});
 }
 
-/** WebKitGTK often pauses by itself just after it has started, and starts again if it is paused during a seek or a change of speed. */
+/**
+ * WebKitGTK often pauses by itself just after it has started. It starts by itself, mostly with a frozen frame, after a seek from the end,
+ * and if it is paused during a seek or a change of speed. A change at any other time is the viewer's, such as by a media key.
+ */
 function keepPausedOrPlaying(video: HTMLVideoElement): void {
   const withinMilliseconds = 1000;
-  let wish = { isPaused: true, at: Number.NEGATIVE_INFINITY };
-  const isRecent = () => performance.now() - wish.at < withinMilliseconds;
+  let isPaused = true;
+  let guardedUntil = 0;
+  const guard = (wanted: boolean) => {
+    isPaused = wanted;
+    guardedUntil = performance.now() + withinMilliseconds;
+  };
   const [play, pause] = [video.play.bind(video), video.pause.bind(video)];
   video.play = () => {
-    wish = { isPaused: false, at: performance.now() };
+    guard(false);
     return play();
   };
   video.pause = () => {
-    wish = { isPaused: true, at: performance.now() };
+    guard(true);
     pause();
   };
-  video.addEventListener('playing', () => {
-    if (!video.paused && !(wish.isPaused && isRecent())) wish = { isPaused: false, at: performance.now() };
-  });
   const restore = () => {
-    if (video.paused === wish.isPaused || video.ended) return;
-    if (wish.isPaused) video.pause();
+    if (video.paused === isPaused || video.ended) return;
+    if (isPaused) video.pause();
     else video.play().catch(() => {});
   };
-  for (const type of ['play', 'pause']) video.addEventListener(type, () => isRecent() && setTimeout(restore, withinMilliseconds / 4));
+  const onChange = () => {
+    const isGuarded = !video.ended && (video.seeking || performance.now() < guardedUntil);
+    if (isGuarded) setTimeout(restore, isPaused ? 0 : withinMilliseconds / 4);
+    else isPaused = video.paused;
+  };
+  for (const type of ['playing', 'seeked']) video.addEventListener(type, () => guard(isPaused));
+  for (const type of ['play', 'pause']) video.addEventListener(type, onChange);
 }
 
 /** hls.js does not wait for `canSeek`: in a broadcast that has just begun, it seeks within the segment whose first frame is being decoded. */

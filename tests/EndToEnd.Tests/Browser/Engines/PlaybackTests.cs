@@ -134,6 +134,22 @@ public sealed class PlaybackTests(Platform platform)
         Assert.True(watcher.Evaluate<bool>("video.paused && video.currentTime < 3"));
     }
 
+    /// <summary>WebKit starts by itself only on a busy machine, so the test does it in WebKit's place.</summary>
+    [Fact]
+    [Trait("Category", "Browser")]
+    public async Task WebKit_stays_paused_after_a_seek_from_the_end()
+    {
+        await using var watcher = await Watcher.OpenAsync(Engine.WebKit);
+        await ShowLectureAsync(watcher);
+        await watcher.PlayAsync();
+        await watcher.UntilAsync("video.ended && player.hasAttribute('mediaended')");
+
+        watcher.Run("video.addEventListener('seeked', () => (window.start ??= video.nativeEl.play())); video.currentTime = 1;");
+
+        await watcher.UntilAsync("window.start && video.paused");
+        Assert.InRange(watcher.Evaluate<double>("video.currentTime"), 0.9, 3);
+    }
+
     /// <summary>hls.js seeks like this in a broadcast that has just begun. WebKit hangs only now and then, hence the rounds.</summary>
     [Fact]
     [Trait("Category", "Browser")]
