@@ -122,6 +122,14 @@ public sealed record AudioRendition : Track
 
     public required bool IsDefault { get; init; }
 
+    /// <summary>Whether it also describes what is seen.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDescription { get; init; }
+
+    /// <summary>Returns the label of an audio description. Our player translates the added words.</summary>
+    /// <param name="name">A title or the name of a language, if there is one.</param>
+    public static string DescribedLabel(string? name) => name is null ? "Audio description" : $"{name} (audio description)";
+
     /// <summary>Ticks of silence at the start of its first segment, which its edit list skips.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Priming { get; init; }

@@ -17,4 +17,4 @@ public sealed record OutlinedTrack(string Name, string Codecs, int Bandwidth, IR
 
 public sealed record OutlinedVideo(int Width, int Height, double FrameRate);
 
-public sealed record OutlinedAudio(string Label, string Language, int Channels, bool IsDefault);
+public sealed record OutlinedAudio(string Label, string Language, int Channels, bool IsDefault, bool IsDescription = false);

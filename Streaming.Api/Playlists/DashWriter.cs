@@ -64,7 +64,7 @@ public static class DashWriter
                 yield return
                 [
                     Media("audio"),
-                    Choice(audio.Language, audio.Label, audio.IsDefault ? "main" : "alternate"),
+                    Choice(audio.Language, audio.Label, audio.IsDefault ? "main" : "alternate", audio.IsDescription),
                     Representation(track, query, channels),
                 ];
             }
@@ -105,11 +105,14 @@ public static class DashWriter
         ];
 
     /// <summary>Describes a track for a player's menu. Labels come from files, and can have characters that XML lacks.</summary>
-    private static XObject[] Choice(string language, string label, string role) =>
+    private static XObject?[] Choice(string language, string label, string role, bool isDescription = false) =>
         [
             Is("lang", language),
             Element("Label", string.Concat(label.EnumerateRunes().Where(rune => !rune.IsBmp || XmlConvert.IsXmlChar((char)rune.Value)))),
+            // Players know a description by DVB's purpose or by the role. The schema wants them in this order.
+            isDescription ? Descriptor("Accessibility", "urn:tva:metadata:cs:AudioPurposeCS:2007", 1) : null,
             Descriptor("Role", "urn:mpeg:dash:role:2011", role),
+            isDescription ? Descriptor("Role", "urn:mpeg:dash:role:2011", "description") : null,
         ];
 
     private static XElement Representation(PresentedTrack track, string query, object properties)

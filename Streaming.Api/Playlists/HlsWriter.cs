@@ -164,6 +164,7 @@ public static class HlsWriter
     {
         text.Append($"#EXT-X-MEDIA:TYPE=AUDIO,GROUP-ID=\"audio\",NAME=\"{Quotable(audio.Label)}\"");
         text.Append($",LANGUAGE=\"{Quotable(audio.Language)}\"");
+        text.Append(audio.IsDescription ? ",CHARACTERISTICS=\"public.accessibility.describes-video\"" : "");
         text.Append($",DEFAULT={(audio.IsDefault ? "YES" : "NO")},AUTOSELECT=YES,CHANNELS=\"{audio.Channels}\",URI=\"{address}\"\n");
     }
 

@@ -67,7 +67,9 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
             new(track.Name, track.Codecs, track.PeakBandwidth, track.AverageBandwidth, SegmentsOf(track))
             {
                 Video = track is VideoRendition video ? new(video.Width, video.Height, video.FrameRate, video.VideoRange ?? sdr) : null,
-                Audio = track is AudioRendition audio ? new(audio.Label, audio.Language, audio.Channels, audio.IsDefault) : null,
+                Audio = track is AudioRendition audio
+                    ? new(audio.Label, audio.Language, audio.Channels, audio.IsDefault, audio.IsDescription)
+                    : null,
                 Timescale = track.Timescale,
                 PrimingSeconds = track is AudioRendition { Priming: var priming } ? (double)priming / track.Timescale : 0,
                 Start = track.Segments is [var first, ..] ? first.Start : 0,
@@ -115,7 +117,7 @@ public sealed record PresentedSubtitles(CaptionTrack Track, string Segment, doub
 /// <param name="Range">SDR, PQ or HLG. <see langword="null"/> if the presentation has only SDR in one codec.</param>
 public sealed record PresentedVideo(int Width, int Height, double? FrameRate, string? Range = null);
 
-public sealed record PresentedAudio(string Label, string Language, int Channels, bool IsDefault);
+public sealed record PresentedAudio(string Label, string Language, int Channels, bool IsDefault, bool IsDescription = false);
 
 /// <param name="Id">Without its index, it names the initialization segment.</param>
 /// <param name="KeyFrameBytes">Bytes up to the end of the first frame, if known.</param>

@@ -84,7 +84,9 @@ internal sealed class SeekableVideo(Guid jobId, VersionOutline outline)
         return new(track.Name, track.Codecs, track.Bandwidth, track.Bandwidth, segments)
         {
             Video = track.Video is { } video ? new(video.Width, video.Height, video.FrameRate) : null,
-            Audio = track.Audio is { } audio ? new(audio.Label, audio.Language, audio.Channels, audio.IsDefault) : null,
+            Audio = track.Audio is { } audio
+                ? new(audio.Label, audio.Language, audio.Channels, audio.IsDefault, audio.IsDescription)
+                : null,
         };
     }
 }

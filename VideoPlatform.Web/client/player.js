@@ -4,6 +4,7 @@ import 'hls-video-element';
 import 'media-chrome';
 import 'media-chrome/menu';
 import { access } from './player/access.ts';
+import { audioDescription } from './player/audio.ts';
 import { beacon } from './player/beacon.ts';
 import { captionStyle } from './player/caption-style.ts';
 import { chapters } from './player/chapters.ts';
@@ -51,6 +52,7 @@ function prepare(player) {
   menus(player);
   captions(player, video);
   nativeCaptions(player, video);
+  audioDescription(player, video, reload);
   if (!isLive) speed(player, video);
   seekable(video);
   latency(player, video);

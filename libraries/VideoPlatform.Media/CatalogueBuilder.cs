@@ -66,6 +66,7 @@ public sealed class CatalogueBuilder(MediaPlan plan, int version, Func<MediaFile
             Label = planned.Label,
             Channels = planned.Channels,
             IsDefault = planned.IsDefault,
+            IsDescription = planned.IsDescription,
             Priming = planned.Priming,
         };
 

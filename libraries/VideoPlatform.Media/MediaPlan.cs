@@ -396,6 +396,10 @@ public sealed record AudioTrackPlan(
 
     public ChannelMix Mix { get; init; }
 
+    /// <summary>Whether it also describes what is seen.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDescription { get; init; }
+
     /// <summary>Samples of silence before 0, which the edit list skips. They match <see cref="VideoPlan.Delay"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Priming { get; init; }

@@ -72,7 +72,7 @@ public static class OutlineBuilder
             [.. starts.Select((_, segment) => tasks.Last(task => task.Part.FirstSegment <= segment).Ordinal)]
         )
         {
-            Audio = new(track.Label, track.Language, track.Channels, track.IsDefault),
+            Audio = new(track.Label, track.Language, track.Channels, track.IsDefault, track.IsDescription),
         };
     }
 

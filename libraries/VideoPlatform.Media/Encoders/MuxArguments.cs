@@ -46,8 +46,7 @@ internal static class MuxArguments
         [
             .. Copy(plan, audio),
             .. audio.SelectMany(
-                (track, i) =>
-                    (string[])[$"-metadata:s:a:{i}", $"title={track.Label}", $"-disposition:a:{i}", track.IsDefault ? "default" : "0"]
+                (track, i) => (string[])[$"-metadata:s:a:{i}", $"title={track.Label}", $"-disposition:a:{i}", DispositionOf(track)]
             ),
             .. Container(plan, format),
         ];
@@ -56,6 +55,9 @@ internal static class MuxArguments
     /// <summary>Adds the base URL to the initialization segment's name. ffmpeg's muxer adds it only to the names of the segments.</summary>
     public static string FixPlaylist(string playlist) =>
         playlist.Replace($"URI=\"{PlaylistMedia}\"", $"URI=\"{PlaylistBase}{PlaylistMedia}\"");
+
+    private static string DispositionOf(AudioTrackPlan track) =>
+        (track.IsDefault ? "default" : "0") + (track.IsDescription ? "+visual_impaired" : "");
 
     private static IEnumerable<string> Copy(MediaPlan plan, List<AudioTrackPlan> audio) =>
         [

@@ -28,7 +28,11 @@ internal sealed class LoudnessPlanner(FfmpegRunner ffmpeg)
     {
         var before = served.Catalogue.Optimization?.Loudness ?? [];
         var tracks = served.Catalogue.Audio;
-        if (!plan.Audio.Select(each => (each.Name, each.Channels)).SequenceEqual(tracks.Select(each => (each.Name, each.Channels))))
+        if (
+            !plan
+                .Audio.Select(each => (each.Name, each.Channels, each.IsDescription))
+                .SequenceEqual(tracks.Select(each => (each.Name, each.Channels, each.IsDescription)))
+        )
         {
             return ([], before); // an earlier release made other tracks of this source
         }

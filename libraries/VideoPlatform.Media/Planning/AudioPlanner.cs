@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using FFMpegCore;
 using Lifecycle.Contracts.Captions;
+using Lifecycle.Contracts.Media;
 
 namespace VideoPlatform.Media.Planning;
 
@@ -9,12 +10,12 @@ internal static partial class AudioPlanner
 {
     public static IReadOnlyList<AudioTrackPlan> Plan(SourceReading source, long originTicks, MediaSettings settings)
     {
-        var tracks = AudioSources
-            .Tracks(source.Original.Audio.Where(stream => TimesOf(stream)?.Count > 0))
-            .Take(settings.MaxAudioTracks)
-            .ToList();
-        var preferred = tracks.Find(track => track.Exists(stream => stream.Disposition?.GetValueOrDefault("default") == true))
-            ?? tracks.FirstOrDefault();
+        var all = AudioSources.Tracks(source.Original.Audio.Where(stream => TimesOf(stream)?.Count > 0)).ToList();
+        var ordinary = all.Where(track => !IsDescription(track[0])).Take(settings.MaxAudioTracks).ToList();
+        var candidates = ordinary.Count > 0 ? ordinary : all;
+        var preferred = candidates.Find(track => track.Exists(stream => Has(stream, "default"))) ?? candidates.FirstOrDefault();
+        // Descriptions usually come last in a file, where the limit would drop them.
+        var tracks = all.Intersect(all.OrderBy(track => (track != preferred, !IsDescription(track[0]))).Take(settings.MaxAudioTracks));
         var labels = new HashSet<string>();
         return [.. tracks.OrderBy(track => track != preferred).Select(Track)];
 
@@ -39,6 +40,7 @@ internal static partial class AudioPlanner
             {
                 SourceChannels = read.Channels ?? 0,
                 Mix = AudioSources.MixOf(read),
+                IsDescription = IsDescription(streams[0]),
                 Parts =
                     streams.Count == 1
                         ? null
@@ -48,6 +50,10 @@ internal static partial class AudioPlanner
     }
 
     public static int RateOf(AudioStream stream) => stream.SampleRateHz is 44_100 or 22_050 or 11_025 ? 44_100 : 48_000;
+
+    private static bool Has(AudioStream stream, string disposition) => stream.Disposition?.GetValueOrDefault(disposition) == true;
+
+    private static bool IsDescription(AudioStream stream) => Has(stream, "visual_impaired") || Has(stream, "descriptions");
 
     private static string? Tag(AudioStream stream, string name) => stream.Tags?.FirstOrDefault(tag => tag.Key == name).Value;
 
@@ -67,10 +73,9 @@ internal static partial class AudioPlanner
     private static string LabelOf(AudioStream stream, int number, HashSet<string> taken)
     {
         var title = Unprintable().Replace(Tag(stream, "title") ?? "", "").Replace('"', '\'').Trim();
+        var name = title.Length > 0 ? Cut(title, 80) : LanguageTags.FindByCode(Tag(stream, "language"))?.Name;
         var label =
-            title.Length > 0 ? Cut(title, 80)
-            : LanguageTags.FindByCode(Tag(stream, "language")) is { } known ? known.Name
-            : $"Audio {number}";
+            IsDescription(stream) && !SaysDescription().IsMatch(title) ? AudioRendition.DescribedLabel(name) : name ?? $"Audio {number}";
         var unique = label;
         for (var other = number; !taken.Add(unique); other++) // a title can itself end in such a number
         {
@@ -84,6 +89,9 @@ internal static partial class AudioPlanner
 
     [GeneratedRegex("^(?!und$)[A-Za-z]{2,3}(-[A-Za-z0-9]{2,8})*$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex LanguageTag();
+
+    [GeneratedRegex("des[ck]ri", RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex SaysDescription();
 
     /// <summary>Matches unprintable characters, including unpaired surrogates. Pairs are emoji and other letters.</summary>
     [GeneratedRegex(

@@ -29,7 +29,8 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
         "format=format_name,probe_score,duration,start_time:chapter=start_time:chapter_tags=title:"
             + "stream=index,duration,codec_type,codec_name,profile,pix_fmt,width,height,sample_aspect_ratio,field_order,color_range,"
             + "color_space,color_transfer,color_primaries,time_base,r_frame_rate,avg_frame_rate,channels,sample_rate,"
-            + "sample_fmt,channel_layout,codec_tag_string:stream_disposition=default,attached_pic,forced,hearing_impaired:"
+            + "sample_fmt,channel_layout,codec_tag_string:"
+            + "stream_disposition=default,attached_pic,forced,hearing_impaired,visual_impaired,descriptions:"
             + "stream_tags=language,title,alpha_mode:stream_side_data=side_data_type,rotation,displaymatrix,projection,type,dv_profile,"
             + "crop_top,crop_bottom,crop_left,crop_right,max_luminance,max_content",
     ];
