@@ -1,3 +1,4 @@
+using AppHost.Tests.Proxies;
 using static AppHost.Tests.Kubernetes.RenderedChart;
 
 namespace AppHost.Tests.Kubernetes;
@@ -9,6 +10,7 @@ public sealed class ChartTests
     [Theory]
     [InlineData("")]
     [InlineData("--values scripts/cluster/values.yaml")]
+    [InlineData("--values scripts/cluster/values.yaml --values tests/FaultRun/values.yaml")]
     [InlineData(AllOptions)]
     public async Task It_passes_lint(string options) =>
         Assert.Contains("0 chart(s) failed", await ShellAsync($"helm lint --strict {Folder} {options}"), StringComparison.Ordinal);
@@ -83,6 +85,13 @@ public sealed class ChartTests
         Assert.DoesNotContain("Uploads__MaxBytes", chart.EnvironmentOf("mediamtx"));
         var rules = Parse(await File.ReadAllTextAsync(Repository.PathOf("deploy/alerts/rules.yaml"), Ct));
         Assert.True($"{rules}" == $"{chart.Find("PrometheusRule", "video")["spec"]}", $"Run: cp deploy/alerts/rules.yaml {Folder}/files");
+    }
+
+    [Fact]
+    public async Task A_terminating_gateway_closes_its_connections_while_it_lingers()
+    {
+        var hook = (await RenderAsync()).ContainerOf("gateway")["lifecycle"]!["preStop"]!;
+        Assert.Equal($"touch /tmp/{ImageGateway.StoppingFile}; sleep 10", $"{hook["exec"]!["command"]![2]}");
     }
 
     [Fact]

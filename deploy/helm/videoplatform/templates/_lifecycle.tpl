@@ -37,6 +37,9 @@ lifecycle:
           kill -USR1 1
           sleep {{ .lingerSeconds }}
           while get /health | grep -q '"draining":true'; do sleep 2; done
+    {{- else if eq .name "gateway" }}
+    {{- /* A kept connection stays with this pod. The file makes responses close it, so that its client has moved before nginx stops. */}}
+    exec: { command: [bash, -c, "touch /tmp/stopping; sleep {{ min .lingerSeconds .terminationSeconds }}"] }
     {{- else }}
     sleep: { seconds: {{ min .lingerSeconds .terminationSeconds }} }
     {{- end }}
