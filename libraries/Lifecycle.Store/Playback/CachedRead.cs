@@ -35,6 +35,7 @@ internal sealed class CachedRead<T>(TimeProvider time)
         }
 
         T value;
+        var isKept = false;
         try
         {
             using CancellationTokenSource within = new(_readWithin, time);
@@ -43,12 +44,14 @@ internal sealed class CachedRead<T>(TimeProvider time)
         catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
         {
             value = (Last ?? throw new TimeoutException("A playback token could not be checked.", exception)).Value;
+            isKept = true;
             kept(exception.Message);
         }
 
-        Last = new(value, time.GetTimestamp()); // also after a failure, so that not every request waits for the next
+        Last = new(value, time.GetTimestamp(), isKept); // also after a failure, so that not every request waits for the next
         return value;
     }
 
-    internal sealed record Result(T Value, long At);
+    /// <param name="IsKept">Whether the read failed, so that the value is older.</param>
+    internal sealed record Result(T Value, long At, bool IsKept = false);
 }

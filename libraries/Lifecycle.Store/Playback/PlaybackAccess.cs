@@ -48,7 +48,7 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, GrantedRoles r
     }
 
     /// <summary>Adds the grant of the token in the request's query, if that is valid for this media and request.</summary>
-    /// <exception cref="TimeoutException">The owner's keys are unknown, and the database is unavailable.</exception>
+    /// <exception cref="TimeoutException">The token's key is unknown, and the database is unavailable.</exception>
     public async ValueTask<Principal> WithTokenAsync(Principal caller, AccessResource media, HttpRequest request, CancellationToken ct) =>
         (string?)request.Query["token"] is { } token
         && media.OwnerId is { } ownerId
@@ -111,14 +111,26 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, GrantedRoles r
 
         return owner.Last is { } last && last.Value.ContainsKey(keyId) && time.GetElapsedTime(last.At) < _freshFor
             ? new(last.Value)
-            : new(
-                owner.RefreshAsync(
-                    within => store.PublicKeysAsync(ownerId, within),
-                    _readEvery,
-                    why => Log.KeysKept(logger, ownerId, why),
-                    ct
-                )
-            );
+            : new(ReadKeysAsync(owner, ownerId, keyId, ct));
+    }
+
+    private async Task<IReadOnlyDictionary<Guid, byte[]>> ReadKeysAsync(
+        CachedRead<IReadOnlyDictionary<Guid, byte[]>> owner,
+        Guid ownerId,
+        Guid keyId,
+        CancellationToken ct
+    )
+    {
+        await owner.RefreshAsync(
+            within => store.PublicKeysAsync(ownerId, within),
+            _readEvery,
+            why => Log.KeysKept(logger, ownerId, why),
+            ct
+        );
+
+        // The key can be newer than those that were kept: each share link has its own. A refusal would end its viewer's playback.
+        var (keys, _, areKept) = owner.Last!;
+        return areKept && !keys.ContainsKey(keyId) ? throw new TimeoutException("A playback token's key could not be read.") : keys;
     }
 
     /// <summary>Empties a full cache: everything in it can be read or computed again.</summary>

@@ -268,13 +268,15 @@ public sealed partial class PrivateVideoTests(Stack stack) : IClassFixture<Stack
     }
 
     [Fact]
-    public async Task While_the_database_is_away_a_cached_video_plays_on_and_tokens_of_unknown_owners_answer_503()
+    public async Task While_the_database_is_away_a_cached_video_plays_on_and_tokens_of_unknown_keys_answer_503()
     {
         var (other, key) = await stack.Library.AddOwnerAsync();
         var video = await stack.Library.ReadyAsync(1000);
         await stack.Library.ShowAsync(video.Id, other, "private");
         var segment = $"{Path}/segment/v1-720p-00000.m4s?token={_key.Token(SigningPair.Claims(_video.Id))}";
         var manifest = $"/stream/{video.Id}/manifest";
+        using SigningPair newKey = new() { Id = Guid.NewGuid() };
+        var signedByNewKey = $"{Path}/manifest?token={newKey.Token(SigningPair.Claims(_video.Id))}";
         Assert.Equal(HttpStatusCode.OK, await stack.Replica.StatusAsync(segment));
         Assert.Equal(HttpStatusCode.NotFound, await stack.Replica.StatusAsync(manifest));
         await Poll.UntilAsync(
@@ -288,7 +290,8 @@ public sealed partial class PrivateVideoTests(Stack stack) : IClassFixture<Stack
                     return (
                         Cached: await stack.Replica.StatusAsync(segment),
                         WithoutToken: await stack.Replica.StatusAsync(manifest),
-                        WithToken: await stack.Replica.StatusAsync($"{manifest}?token={key.Token(SigningPair.Claims(video.Id))}")
+                        WithToken: await stack.Replica.StatusAsync($"{manifest}?token={key.Token(SigningPair.Claims(video.Id))}"),
+                        WithNewKey: await stack.Replica.StatusAsync(signedByNewKey)
                     );
                 }
                 finally
@@ -296,7 +299,8 @@ public sealed partial class PrivateVideoTests(Stack stack) : IClassFixture<Stack
                     stack.Database.Mend();
                 }
             },
-            seen => seen == (HttpStatusCode.OK, HttpStatusCode.NotFound, HttpStatusCode.ServiceUnavailable),
+            seen =>
+                seen == (HttpStatusCode.OK, HttpStatusCode.NotFound, HttpStatusCode.ServiceUnavailable, HttpStatusCode.ServiceUnavailable),
             Timely.Within(10),
             "the answers without the database"
         );
