@@ -30,5 +30,13 @@ internal static class Wait
         }
     }
 
+    public static async Task<T> ForResultAsync<T>(string what, Func<Task<T?>> attempt)
+        where T : class
+    {
+        T? result = null;
+        await ForAsync(what, async () => (result = await attempt()) is not null);
+        return result!;
+    }
+
     public static Task ForAsync(string what, Func<bool> isDone) => ForAsync(what, () => Task.FromResult(isDone()));
 }

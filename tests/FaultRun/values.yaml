@@ -2,7 +2,7 @@
 # The times of caches and the number of a task's attempts keep their defaults.
 settings:
   Leases__Seconds: 8
-  Encoding__Optimize: "off" # the checks expect one version of each video
+  Encoding__Optimize: "off" # the checks expect new versions only from edits
   Worker__SnoozeSeconds: 2
   Worker__RetryDelaysSeconds__0: 2
   Worker__RetryDelaysSeconds__1: 4
@@ -14,12 +14,15 @@ settings:
   Uploads__SessionHours: "0.1"
   Streams__KeepSeconds: 0
   Streams__ResumeWithinSeconds: 60
+  Streams__IngestWaitSeconds: 180 # longer than a cut or a drain
   webhooks__timeout: 5
   webhooks__retryDelaysSeconds__0: 10
 
 serviceDefaults: { lingerSeconds: 1, terminationSeconds: 6 }
 
 services:
+  # Without a volume, a drain can lose all that a viewer has seen of a broadcast, or make its recording wait for a day.
+  ingest: { volume: { size: 1Gi } }
   web: { replicas: 1 }
   streaming-api: { lingerSeconds: 1 }
   processing-worker:

@@ -21,6 +21,11 @@ public sealed class CheckerTests
         new Acknowledged("early", Protocol.Form, 70),
         new WebhookArrived("early", "video.uploaded", true),
         .. Hide("early", Hiding.Withdrawn, "video.deleted"),
+        new Captioned("Parts", "Hello"),
+        .. Edit(EditKind.Replace, 10, "10 11 12 13", "WEBVTT\nHello"),
+        new Captioned("Parts", "Hallo"),
+        .. Edit(EditKind.Trim, 11, "11 12", "WEBVTT\nHello\nWEBVTT\nHallo"),
+        .. Enum.GetValues<ShareKind>().SelectMany(Share),
         new Retried("GET /", "503"),
         new FaultEnded(FaultKind.Kill, "target"),
         new BucketListed(false, ["source"]),
@@ -36,11 +41,25 @@ public sealed class CheckerTests
         ["decodes: with errors"] = [.. _correct, new Decoded("Tus", false, 70, "invalid NAL unit size")],
         ["decodes: empty recording"] = [.. _correct, new Decoded("Broadcast", false, 0, "")],
         ["decodes: no audio"] = Without(entry => entry is Decoded { Video: "Tus", IsAudio: true }),
+        ["edits: never played"] = Without(entry => entry is Decoded { Numbers: "10 11 12 13" }),
+        ["edits: the version before returns"] = [.. _correct, new Decoded("Parts", false, 4, "", "10 11 12 13")],
+        ["edits: cut a frame late"] = [.. _correct, new Decoded("Parts", false, 2, "", "12 13")],
+        ["edits: frames out of order"] = [.. _correct, new Decoded("Parts", false, 2, "", "12 11")],
+        ["edits: damaged audio"] = [.. _correct, new Decoded("Parts", true, 9, "invalid band type")],
+        ["captions: never loaded"] = Without(entry => entry is CaptionsLoaded),
+        ["captions: a track is lost later"] = [.. _correct, new CaptionsLoaded("Parts", "WEBVTT\nHallo")],
+        ["shared: refused"] = [new AccessUsed("Grant", "/open", 1, 404), .. _correct],
+        ["shared: nothing was played"] = Without(entry => entry is AccessUsed { Share: "Link", Path: "/segment/1", SentAt: 1 }),
+        ["revoked: a token still plays"] = [.. _correct, new AccessUsed("Grant", "/segment/1", 70.1, 200)],
+        ["revoked: a link still opens"] = [.. _correct, new AccessUsed("Link", "/open", 70.1, 200)],
+        ["revoked: the run ended too soon"] = Without(entry => entry is AccessUsed { Path: "/segment/1", Status: 404 }),
         ["immutable: other bytes"] = [.. _correct, Read("Tus", 2, 200) with { Sha256 = "other" }],
         ["live-order: time goes back"] = [.. _correct, new LiveSegmentSeen("live", 10, "live-10", 500)],
         ["live-order: a number is reused"] = [.. _correct, new LiveSegmentSeen("live", 9, "other", 1000)],
         ["hidden: private"] = [.. _correct, Read("Form", 70.1, 200)],
         ["hidden: deleted"] = [.. _correct, Read("Parts", 70.1, 200)],
+        ["hidden: the run ended too soon"] = Without(entry => entry is Fetched { Subject: "early", Status: 404 }),
+        ["webhooks: none for edits"] = Without(entry => entry is WebhookArrived { Subject: "Parts", Name: "video.updated" }),
         ["webhooks: lost"] = Without(entry => entry is WebhookArrived { Subject: "Tus", Name: "video.ready" }),
         ["webhooks: unsigned"] = [.. _correct, new StatusSeen("show", "COMPLETE"), new WebhookArrived("show", "stream.completed", false)],
         ["bucket: an object is left"] = [.. _correct, new BucketListed(true, ["source"])],
@@ -48,7 +67,10 @@ public sealed class CheckerTests
         ["finished: a client gave up"] = [.. _correct, new GaveUp("uploader", "404")],
         ["coverage: no drain"] = Without(entry => entry is FaultApplied { Kind: FaultKind.DrainNode }),
         ["coverage: no tus"] = Without(entry => entry is Acknowledged { Protocol: Protocol.Tus }),
-        ["coverage: no late request"] = Without(entry => entry is Fetched { Status: 404 }),
+        ["coverage: no private video was requested"] = Without(entry => entry is Fetched { Subject: "Form" }),
+        ["coverage: no trim"] = Without(entry => entry is Edited { Kind: EditKind.Trim } or Decoded { Numbers: "11 12" }),
+        ["coverage: no captions"] = Without(entry => entry is Captioned),
+        ["coverage: no link"] = Without(entry => entry is AccessGiven { Kind: ShareKind.Link }),
         ["coverage: the listing sees nothing"] = Without(entry => entry is BucketListed { IsFinal: false }),
         ["coverage: clients ran after the faults"] = [.. _correct.OrderBy(entry => entry is not (FaultApplied or FaultEnded))],
         ["coverage: nothing happened"] = [new BucketListed(true, [])],
@@ -99,6 +121,26 @@ public sealed class CheckerTests
             new Decoded($"{protocol}", true, 329, ""),
             new WebhookArrived($"{protocol}", "video.uploaded", true),
             new WebhookArrived($"{protocol}", "video.ready", true),
+        ];
+
+    private static Entry[] Edit(EditKind kind, int first, string numbers, string captions) =>
+        [
+            new Edited("Parts", kind, first, numbers.Split(' ').Length),
+            new CaptionsLoaded("Parts", captions),
+            new Decoded("Parts", false, numbers.Split(' ').Length, "", numbers),
+            new Decoded("Parts", true, 9, ""),
+            new WebhookArrived("Parts", "video.updated", true),
+        ];
+
+    private static Entry[] Share(ShareKind kind) =>
+        [
+            new AccessGiven($"{kind}", kind),
+            new AccessUsed($"{kind}", "/open", 1, 200),
+            new AccessUsed($"{kind}", "/segment/1", 1, 200),
+            new AccessRevoked($"{kind}") { At = 10 },
+            new AccessUsed($"{kind}", "/segment/1", 70, 200),
+            new AccessUsed($"{kind}", "/open", 71, 404),
+            new AccessUsed($"{kind}", "/segment/1", 71, 404),
         ];
 
     private static Entry[] Hide(string video, Hiding how, string webhook) =>

@@ -41,11 +41,20 @@ internal sealed class Api(Uri gateway, History history, double timeoutSeconds) :
 
     public Uri Gateway => gateway;
 
-    public async Task RegisterAsync()
+    /// <returns>The id of the new account, for which this client then acts.</returns>
+    public async Task<string> RegisterAsync()
     {
         var account = new { email = $"{Guid.NewGuid():N}@example.com", password = Guid.NewGuid().ToString() };
         var reply = await SendAsync(HttpMethod.Post, "/api/v1/auth/register", account);
         _http.DefaultRequestHeaders.Add("X-API-Key", reply.Expect(201).Field("api_key"));
+        return reply.Field("id");
+    }
+
+    public Api WithToken(string token)
+    {
+        Api holder = new(gateway, history, timeoutSeconds);
+        holder._http.DefaultRequestHeaders.Authorization = new("Bearer", token);
+        return holder;
     }
 
     /// <returns>The response, or <see langword="null"/> if there was none or it asks for a retry.</returns>
@@ -72,15 +81,18 @@ internal sealed class Api(Uri gateway, History history, double timeoutSeconds) :
         return null;
     }
 
-    public async Task<Reply> SendAsync(Func<HttpRequestMessage> request)
-    {
-        Reply? reply = null;
-        await Wait.ForAsync("a response", async () => (reply = await TryAsync(request())) is not null);
-        return reply!;
-    }
+    public Task<Reply> SendAsync(Func<HttpRequestMessage> request) => Wait.ForResultAsync("a response", () => TryAsync(request()));
 
     public Task<Reply> SendAsync(HttpMethod method, string path, object? body = null) =>
         SendAsync(() => new(method, path) { Content = body is null ? null : JsonContent.Create(body) });
+
+    public async Task DeleteAsync(string path)
+    {
+        if ((await TryAsync(new(HttpMethod.Delete, path)))?.Expect(204) is null)
+        {
+            (await SendAsync(HttpMethod.Delete, path)).Expect(204, 404); // the first request may have been committed
+        }
+    }
 
     public void Dispose() => _http.Dispose();
 }

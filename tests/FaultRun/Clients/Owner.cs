@@ -11,6 +11,8 @@ internal sealed class Owner(Api api, Player player, History history)
     private readonly ConcurrentDictionary<string, Hiding?> _kept = new();
     private int _played = -1;
 
+    public static string PathOf(string video) => $"/api/v1/videos/{video}";
+
     public async Task UploadAsync(Protocol protocol, Clip clip, bool withdraws)
     {
         var video = await new Uploader(api).UploadAsync(protocol, clip.Bytes);
@@ -24,6 +26,15 @@ internal sealed class Owner(Api api, Player player, History history)
         }
 
         await FollowAsync(video);
+    }
+
+    /// <summary>Uploads a video that is private from the start, so that no cache can serve it without a token.</summary>
+    public async Task<string> UploadPrivateAsync(Clip clip)
+    {
+        var video = await new Uploader(api).UploadWithTokenAsync(Protocol.Parts, clip.Bytes, new { visibility = "private" });
+        history.Add(new Acknowledged(video, Protocol.Parts, clip.Frames));
+        _kept[video] = Hiding.Private;
+        return await BecomesReadyAsync(video) ? video : throw new InvalidDataException($"{video} has failed.");
     }
 
     /// <summary>Waits until the recording of a stream that has ended is a video, and treats it as an upload.</summary>
@@ -41,11 +52,28 @@ internal sealed class Owner(Api api, Player player, History history)
         });
 
     /// <summary>Deletes only videos that a client knows. A duplicate that a retry has created therefore stays in the bucket.</summary>
-    public Task DeleteAllAsync() => Parallel.ForEachAsync(_kept.Keys, async (video, _) => await HideAsync(video, Hiding.Deleted));
+    public Task DeleteKeptAsync(Hiding? fate) =>
+        Parallel.ForEachAsync(_kept.Where(kept => kept.Value == fate), async (kept, _) => await HideAsync(kept.Key, Hiding.Deleted));
 
-    private static string PathOf(string video) => $"/api/v1/videos/{video}";
+    /// <param name="edit">Runs after the video has been played, and before it meets its fate.</param>
+    public async Task FollowAsync(string video, Func<Task>? edit = null)
+    {
+        if (!await BecomesReadyAsync(video))
+        {
+            return;
+        }
 
-    private async Task FollowAsync(string video)
+        await player.DecodeAsync(video);
+        await (edit is null ? Task.CompletedTask : history.AttemptAsync("editor", edit));
+        var fate = _fates[Interlocked.Increment(ref _played) % _fates.Length];
+        await (fate is { } how ? HideAsync(video, how) : Task.CompletedTask);
+        if (fate != Hiding.Deleted)
+        {
+            _kept[video] = fate;
+        }
+    }
+
+    private async Task<bool> BecomesReadyAsync(string video)
     {
         string? last = null;
         await Wait.ForAsync($"the processing of {video}", async () =>
@@ -59,18 +87,7 @@ internal sealed class Owner(Api api, Player player, History history)
             await (status == "processing" ? player.PlayEarlyAsync(video) : Task.CompletedTask);
             return status is "ready" or "failed";
         });
-        if (last != "ready")
-        {
-            return;
-        }
-
-        await player.DecodeAsync(video);
-        var fate = _fates[Interlocked.Increment(ref _played) % _fates.Length];
-        await (fate is { } how ? HideAsync(video, how) : Task.CompletedTask);
-        if (fate != Hiding.Deleted)
-        {
-            _kept[video] = fate;
-        }
+        return last == "ready";
     }
 
     private async Task<string> StatusAsync(string video) =>
@@ -85,9 +102,9 @@ internal sealed class Owner(Api api, Player player, History history)
         {
             (await api.SendAsync(HttpMethod.Patch, PathOf(video), new { visibility = "private" })).Expect(200);
         }
-        else if ((await api.TryAsync(new(HttpMethod.Delete, PathOf(video))))?.Expect(204) is null)
+        else
         {
-            (await api.SendAsync(HttpMethod.Delete, PathOf(video))).Expect(204, 404); // the first request may have been committed
+            await api.DeleteAsync(PathOf(video));
         }
 
         history.Add(new Hidden(video, how));

@@ -9,12 +9,23 @@ internal sealed class Player(Api api, History history, string folder)
 {
     private readonly ConcurrentDictionary<Uri, bool> _served = new();
     private readonly ConcurrentDictionary<(long Sequence, Uri Address), bool> _liveSegments = new();
+    private readonly ConcurrentDictionary<string, int> _versions = new();
+
+    /// <summary>Makes <see cref="DecodeAsync"/> wait for this version, because caches can still have an earlier one.</summary>
+    public void ExpectVersion(string video, int version) => _versions[video] = version;
 
     /// <summary>Loads every track of a READY video and decodes it.</summary>
     public async Task DecodeAsync(string video, string query = "")
     {
         Uri manifest = new(api.Gateway, $"/stream/{video}/manifest{query}");
-        foreach (var track in new Playlist(manifest, (await RequireAsync(manifest)).Text).Tracks)
+        var isEdited = _versions.TryGetValue(video, out var version);
+        var top = await Wait.ForResultAsync($"version {version} of {video}", async () =>
+        {
+            var text = (await RequireAsync(manifest)).Text;
+            return version < 2 || text.Contains($"/v{version}-", StringComparison.Ordinal) ? new Playlist(manifest, text) : null;
+        });
+        await (isEdited ? LoadCaptionsAsync(video, top) : Task.CompletedTask);
+        foreach (var track in top.Tracks)
         {
             Playlist playlist = new(track, (await RequireAsync(track)).Text);
             var file = Path.Combine(folder, $"{Guid.NewGuid()}.mp4");
@@ -23,12 +34,7 @@ internal sealed class Player(Api api, History history, string folder)
                 await File.AppendAllBytesAsync(file, (await RequireAsync(segment)).Body);
             }
 
-            var (_, output, errors) = await Command.TryAsync([
-                .. "ffprobe -v error -count_frames -show_entries stream=codec_type,nb_read_frames -of csv=p=0".Split(' '),
-                file,
-            ]);
-            var fields = output.Split(',');
-            history.Add(new Decoded(video, fields[0] == "audio", int.TryParse(fields.ElementAtOrDefault(1), out var n) ? n : 0, errors));
+            history.Add(await Decoder.DecodeAsync(video, file, readsNumbers: isEdited));
             File.Delete(file);
         }
     }
@@ -74,6 +80,8 @@ internal sealed class Player(Api api, History history, string folder)
         }
     }
 
+    public Task RevisitAllAsync() => Parallel.ForEachAsync(_served.Keys, async (address, _) => await InsistAsync(address));
+
     private static string SubjectOf(Uri address) => address.AbsolutePath.Split('/')[2];
 
     private static long DecodeTimeOf(ReadOnlySpan<byte> segment)
@@ -94,12 +102,23 @@ internal sealed class Player(Api api, History history, string folder)
         }
     }
 
-    private async Task<Reply> RequireAsync(Uri address)
+    private async Task LoadCaptionsAsync(string video, Playlist top)
     {
-        Reply? reply = null;
-        await Wait.ForAsync(address.AbsolutePath, async () => (reply = await FetchAsync(address)) is not null);
-        return reply!.Expect(200);
+        List<string> files = [];
+        foreach (var track in top.Subtitles)
+        {
+            foreach (var file in new Playlist(track, (await RequireAsync(track)).Text).Items)
+            {
+                files.Add((await RequireAsync(file)).Text);
+            }
+        }
+
+        history.Add(new CaptionsLoaded(video, string.Join('\n', files)));
     }
+
+    private async Task<Reply> RequireAsync(Uri address) => (await InsistAsync(address)).Expect(200);
+
+    private Task<Reply> InsistAsync(Uri address) => Wait.ForResultAsync(address.AbsolutePath, () => FetchAsync(address));
 
     private async Task<Reply?> FetchAsync(Uri address)
     {

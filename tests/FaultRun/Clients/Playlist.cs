@@ -8,7 +8,9 @@ internal sealed class Playlist(Uri address, string text)
     /// <summary>The variants of a multivariant playlist, or the segments of a media playlist.</summary>
     public IEnumerable<Uri> Items => _lines.Where(line => line[0] != '#').Select(line => new Uri(address, line));
 
-    public IEnumerable<Uri> Tracks => Items.Concat(AddressesOf("#EXT-X-MEDIA:"));
+    public IEnumerable<Uri> Tracks => Items.Concat(AddressesOf("#EXT-X-MEDIA:TYPE=AUDIO,"));
+
+    public IEnumerable<Uri> Subtitles => AddressesOf("#EXT-X-MEDIA:TYPE=SUBTITLES,");
 
     public IEnumerable<Uri> Inits => AddressesOf("#EXT-X-MAP:");
 

@@ -18,6 +18,16 @@ internal sealed class Uploader(Api api)
             _ => throw new ArgumentOutOfRangeException(nameof(protocol)),
         };
 
+    /// <param name="protocol">A resumable one.</param>
+    /// <param name="fields">Of the upload token.</param>
+    public async Task<string> UploadWithTokenAsync(Protocol protocol, byte[] file, object fields)
+    {
+        using var holder = api.WithToken(
+            (await api.SendAsync(HttpMethod.Post, "/api/v1/upload-tokens", fields)).Expect(201).Field("token")
+        );
+        return await new Uploader(holder).UploadAsync(protocol, file);
+    }
+
     private async Task<string> FormAsync(byte[] file, string key)
     {
         var reply = await api.SendAsync(() =>

@@ -5,16 +5,20 @@ public sealed record Violation(string Rule, string Detail);
 /// <summary>Judges a history. No rule makes an exception for the time of a fault.</summary>
 public static class Checker
 {
-    /// <summary>The bound that the API states for deleted and private videos.</summary>
+    /// <summary>The bound that the API states for deleted and private videos, and for revoked access.</summary>
     public const double HiddenWithinSeconds = 60;
 
     private static readonly (string Name, Func<IReadOnlyList<Entry>, IEnumerable<string>> Find)[] _rules =
     [
         ("ready", NotReady),
         ("decodes", NotDecoded),
+        ("edits", EditRules.WrongFrames),
+        ("captions", EditRules.MissingCaptions),
         ("immutable", ChangedSegments),
         ("live-order", DisorderedLiveSegments),
-        ("hidden", ServedTooLong),
+        ("hidden", history => ServedTooLong(history).Concat(NotRequestedLate(history))),
+        ("shared", ShareRules.NotOpened),
+        ("revoked", ShareRules.NotEnded),
         ("webhooks", MissingWebhooks),
         ("bucket", LeftInBucket),
         ("finished", history => history.OfType<GaveUp>().Select(entry => $"{entry.Actor} gave up at {entry.At} s: {entry.Reason}")),
@@ -35,6 +39,7 @@ public static class Checker
                     StatusSeen { Status: "COMPLETE" } seen => (seen.Subject, "stream.completed"),
                     StatusSeen { Status: "FAILED" } seen => (seen.Subject, "stream.failed"),
                     Hidden hidden => (hidden.Video, hidden.How == Hiding.Private ? "video.updated" : "video.deleted"),
+                    Edited edit => (edit.Video, "video.updated"),
                     _ => default,
                 }
             )
@@ -63,12 +68,8 @@ public static class Checker
 
     private static IEnumerable<string> NotDecoded(IReadOnlyList<Entry> history) =>
         from upload in Promised(history)
-        join decoded in history.OfType<Decoded>() on upload.Video equals decoded.Video into tracks
-        where
-            tracks.DistinctBy(track => track.IsAudio).Count() != 2
-            || tracks.Any(track =>
-                track.Errors.Length > 0 || track.Frames == 0 || (!track.IsAudio && upload.Frames is { } sent && sent != track.Frames)
-            )
+        let tracks = EditRules.TracksAfter(history, upload, upload.Video)
+        where !EditRules.AreWhole(tracks, upload.Frames)
         select $"{upload} gave [{string.Join(", ", tracks)}]";
 
     private static IEnumerable<string> ChangedSegments(IReadOnlyList<Entry> history) =>
@@ -92,6 +93,14 @@ public static class Checker
             .OrderByDescending(late => late.Seconds)
             .DistinctBy(late => late.Hidden)
             .Select(late => $"{late.Fetch.Path} was served at {late.Fetch.At} s, {late.Seconds:0} s after it became {late.Hidden.How}");
+
+    private static IEnumerable<string> NotRequestedLate(IReadOnlyList<Entry> history) =>
+        history
+            .OfType<Hidden>()
+            .Select(hidden => hidden.Video)
+            .Intersect(history.OfType<Fetched>().Where(fetch => fetch is { HasToken: false, Status: 200 }).Select(fetch => fetch.Subject))
+            .Except(AfterHiding(history).Where(late => late.Seconds > HiddenWithinSeconds).Select(late => late.Hidden.Video))
+            .Select(video => $"{video} was not requested after the bound");
 
     private static IEnumerable<string> LeftInBucket(IReadOnlyList<Entry> history) =>
         history.OfType<BucketListed>().LastOrDefault(list => list.IsFinal)?.Keys.Select(key => $"{key} is left")

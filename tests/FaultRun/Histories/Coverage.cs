@@ -6,8 +6,10 @@ public static class Coverage
     public static string Describe(IReadOnlyList<Entry> history)
     {
         var served = Checker.AfterHiding(history).Where(late => late.Fetch.Status < 400).Select(late => late.Seconds);
+        var opened = ShareRules.SinceRevocation(history).Where(late => late.Use.Status < 400).Select(late => late.Seconds);
         return string.Concat(Count(history).Select(figure => $"{figure.Count, 7} {figure.Name}\n"))
-            + $"{served.DefaultIfEmpty().Max(), 7:0} s was the longest that a hidden video was still served";
+            + $"{served.DefaultIfEmpty().Max(), 7:0} s was the longest that a hidden video was still served\n"
+            + $"{opened.Append(0).Max(), 7:0} s was the longest that revoked access still worked";
     }
 
     internal static IEnumerable<string> Gaps(IReadOnlyList<Entry> history) =>
@@ -26,6 +28,19 @@ public static class Coverage
         {
             var videos = during.OfType<Acknowledged>().Count(upload => upload.Protocol == protocol && decoded.Contains(upload.Video));
             yield return ($"decoded videos that arrived by {protocol} during the faults", videos, 1);
+        }
+
+        foreach (var kind in Enum.GetValues<EditKind>())
+        {
+            yield return ($"edits of the kind {kind} during the faults", during.OfType<Edited>().Count(edit => edit.Kind == kind), 1);
+        }
+
+        yield return ("caption tracks during the faults", during.OfType<Captioned>().Count(), 2);
+        var revoked = during.OfType<AccessRevoked>().Select(each => each.Share).ToHashSet();
+        foreach (var kind in Enum.GetValues<ShareKind>())
+        {
+            var shares = history.OfType<AccessGiven>().Count(given => given.Kind == kind && revoked.Contains(given.Share));
+            yield return ($"revocations of a {kind} during the faults", shares, 1);
         }
 
         var refused = Checker.AfterHiding(history).Where(late => late is { Seconds: > Checker.HiddenWithinSeconds, Fetch.Status: 404 });

@@ -10,6 +10,12 @@ namespace FaultRun.Histories;
 [JsonDerivedType(typeof(Fetched), nameof(Fetched))]
 [JsonDerivedType(typeof(LiveSegmentSeen), nameof(LiveSegmentSeen))]
 [JsonDerivedType(typeof(Hidden), nameof(Hidden))]
+[JsonDerivedType(typeof(Edited), nameof(Edited))]
+[JsonDerivedType(typeof(Captioned), nameof(Captioned))]
+[JsonDerivedType(typeof(CaptionsLoaded), nameof(CaptionsLoaded))]
+[JsonDerivedType(typeof(AccessGiven), nameof(AccessGiven))]
+[JsonDerivedType(typeof(AccessUsed), nameof(AccessUsed))]
+[JsonDerivedType(typeof(AccessRevoked), nameof(AccessRevoked))]
 [JsonDerivedType(typeof(WebhookArrived), nameof(WebhookArrived))]
 [JsonDerivedType(typeof(BucketListed), nameof(BucketListed))]
 [JsonDerivedType(typeof(Retried), nameof(Retried))]
@@ -39,6 +45,18 @@ public enum Hiding
     Withdrawn,
 }
 
+public enum EditKind
+{
+    Replace,
+    Trim,
+}
+
+public enum ShareKind
+{
+    Grant,
+    Link,
+}
+
 public enum FaultKind
 {
     Kill,
@@ -58,7 +76,8 @@ public sealed record Acknowledged(string Video, Protocol Protocol, int? Frames) 
 /// <param name="Subject">A video, whose status is in lower case, or a live stream, whose status is in upper case.</param>
 public sealed record StatusSeen(string Subject, string Status) : Entry;
 
-public sealed record Decoded(string Video, bool IsAudio, int Frames, string Errors) : Entry;
+/// <param name="Numbers">Those that the frames of an edited video show, separated by spaces.</param>
+public sealed record Decoded(string Video, bool IsAudio, int Frames, string Errors, string? Numbers = null) : Entry;
 
 /// <summary>A player's request and its response.</summary>
 /// <param name="Sha256">Only for a segment that arrived whole.</param>
@@ -69,6 +88,23 @@ public sealed record LiveSegmentSeen(string Playlist, long Sequence, string Path
 
 /// <summary>The platform has confirmed the change to the video's owner.</summary>
 public sealed record Hidden(string Video, Hiding How) : Entry;
+
+/// <summary>The platform has accepted an edit, after which the video must show these frames.</summary>
+public sealed record Edited(string Video, EditKind Kind, int FirstFrame, int Frames) : Entry;
+
+/// <summary>The platform has accepted a track with this one cue.</summary>
+public sealed record Captioned(string Video, string Text) : Entry;
+
+/// <param name="Files">The WebVTT of all tracks in the video's manifest.</param>
+public sealed record CaptionsLoaded(string Video, string Files) : Entry;
+
+/// <param name="Share">The path at which the owner revokes it.</param>
+public sealed record AccessGiven(string Share, ShareKind Kind) : Entry;
+
+/// <summary>A request by means of a grant or a link, or with a playback token that it gave.</summary>
+public sealed record AccessUsed(string Share, string Path, double SentAt, int Status) : Entry;
+
+public sealed record AccessRevoked(string Share) : Entry;
 
 public sealed record WebhookArrived(string Subject, string Name, bool IsSigned) : Entry;
 
