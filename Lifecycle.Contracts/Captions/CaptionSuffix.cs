@@ -6,6 +6,7 @@ namespace Lifecycle.Contracts.Captions;
 public static partial class CaptionSuffix
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase;
+    private const string DescriptionsFlag = ".descriptions";
 
     private static readonly char[] _separators = [.. " ._-,()[]"];
 
@@ -35,6 +36,11 @@ public static partial class CaptionSuffix
         if (ExportMark().IsMatch(stem) && LanguageTags.Normalize(suffix.TrimStart('.')) is { } exported)
         {
             return exported;
+        }
+
+        if (suffix.EndsWith(DescriptionsFlag, StringComparison.OrdinalIgnoreCase))
+        {
+            return LanguageOf(stem, suffix[..^DescriptionsFlag.Length]) is { } language ? DescriptionTags.Of(language) : null;
         }
 
         var flags = Flag().Matches(suffix).Select(flag => flag.Value.ToLowerInvariant()).ToList();

@@ -28,6 +28,9 @@ public sealed record CaptionTrack(string Language, string Label)
         Language.Split("-x-") is [_, "sdh" or "cc" or "CC"]
         || Label.Split([' ', '(', ')', '[', ']', ',', '-']).Any(word => word is "SDH" or "CC");
 
+    [JsonIgnore]
+    public bool IsDescriptions => DescriptionTags.Matches(Language);
+
     public static CaptionTrack Automatic(string language) => new(language, LanguageTags.NameOf(language) + AutomaticMark);
 
     /// <summary>Names the track's only segment.</summary>

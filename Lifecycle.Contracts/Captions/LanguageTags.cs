@@ -62,6 +62,11 @@ public static partial class LanguageTags
 
     public static string NameOf(string tag)
     {
+        if (DescriptionTags.Matches(tag))
+        {
+            return PrimaryOf(tag) == Unknown ? "Descriptions" : $"{NameOf(DescriptionTags.LanguageOf(tag))} (descriptions)";
+        }
+
         var parts = tag.Replace("-x-", "-").Split('-', 2);
         var name = parts[0] == Unknown ? "Captions" : FindByCode(parts[0])?.Name ?? parts[0];
         return parts is [_, var variant] ? $"{name} ({variant})" : name;

@@ -19,7 +19,7 @@ public sealed class CaptionFiles(CaptionStore store, TimeProvider time)
     /// <returns><see langword="null"/> if the version has no such file.</returns>
     public async Task<ServedText?> FindAsync(Guid videoId, ServedVideo video, string segmentId, CancellationToken ct)
     {
-        if (video.Subtitles.FirstOrDefault(each => each.Segment == segmentId || each.HlsSegment == segmentId) is not { } subtitles)
+        if (video.TextTracks.FirstOrDefault(each => each.Segment == segmentId || each.HlsSegment == segmentId) is not { } subtitles)
         {
             return null;
         }

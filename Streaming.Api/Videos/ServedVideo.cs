@@ -37,11 +37,12 @@ public sealed class ServedVideo
         IReadOnlyList<EdgePlace> places = edge is null ? [] : EdgeLayout.Of(catalogue);
         var firsts = places.DistinctBy(place => place.Object.Key).ToDictionary(place => place.Object.Key, place => place.First);
         Conformance = new(video.Conformance ?? "{}", "application/json");
-        Subtitles =
+        TextTracks =
         [
             .. video.Captions.Select(track => new PresentedSubtitles(track, track.SegmentOf(catalogue.Version), catalogue.DurationSeconds)),
         ];
-        var presentation = Presentation.Of(catalogue) with { Subtitles = Subtitles };
+        PresentedSubtitles[] subtitles = [.. TextTracks.Where(each => !each.Track.IsDescriptions)];
+        var presentation = Presentation.Of(catalogue) with { Subtitles = subtitles };
         if (!video.Resource.Visibility.NeedsToken())
         {
             _multivariant = HlsWriter.Multivariant(presentation) is { } variants ? new(variants, HlsWriter.ContentType) : null;
@@ -58,7 +59,7 @@ public sealed class ServedVideo
         }
         else
         {
-            _private = new(catalogue, Subtitles);
+            _private = new(catalogue, subtitles);
         }
 
         foreach (var track in catalogue.Tracks)
@@ -111,7 +112,8 @@ public sealed class ServedVideo
 
     private FormerAudience? Audience { get; init; }
 
-    public IReadOnlyList<PresentedSubtitles> Subtitles { get; }
+    /// <summary>Includes descriptions, which no playlist names.</summary>
+    public IReadOnlyList<PresentedSubtitles> TextTracks { get; }
 
     /// <summary>Empty before the version is READY.</summary>
     public ServedText Conformance { get; }

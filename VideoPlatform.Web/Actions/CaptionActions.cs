@@ -61,7 +61,8 @@ internal static class CaptionActions
     private static async Task<IResult> PutAsync(HttpContext context, PlatformApi api, Guid id, IFormCollection form)
     {
         using StreamContent file = new(form.Files is [var first, ..] ? first.OpenReadStream() : Stream.Null);
-        var path = $"{PathOf(id, $"{form["language"]}")}?label={Uri.EscapeDataString($"{form["label"]}")}";
+        var language = form["kind"] == "descriptions" ? DescriptionTags.Of($"{form["language"]}".Trim()) : $"{form["language"]}";
+        var path = $"{PathOf(id, language)}?label={Uri.EscapeDataString($"{form["label"]}")}";
         var screens = form.ContainsKey("screen");
         using var saved = await api.SendAsync(HttpMethod.Put, screens ? $"{path}&screen=true" : path, file, ifMatch: form["etag"]);
         if (screens)

@@ -1,5 +1,6 @@
 // The small modules that several scripts use. The build imports this into all of them, or each module would become a file of its own.
 import './ask.js';
+import './captions/cues.ts';
 import './drafts.ts';
 import './live.js';
 import './post.js';

@@ -11,6 +11,7 @@ import { chapters } from './player/chapters.ts';
 import { captions, speed } from './player/choices.ts';
 import { codecs } from './player/codecs.ts';
 import { cues } from './player/cues.ts';
+import { descriptions } from './player/descriptions.ts';
 import { isEarly, seekable } from './player/early.ts';
 import { failures } from './player/failures.js';
 import { keys } from './player/keys.js';
@@ -61,6 +62,7 @@ function prepare(player) {
   remoteControl(player, video, play);
   if (video.autoplay) video.addEventListener('canplay', play, { once: true });
   webkit(video);
+  descriptions(player, video);
 
   // Every load makes another hls.js. The parts above listen to it from its beginning, because a request can fail before the next event.
   let { api } = video;

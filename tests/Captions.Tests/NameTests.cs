@@ -6,7 +6,7 @@ public sealed class NameTests
     public void Any_name_gives_a_valid_tag_or_none()
     {
         var random = RunOrder.NewRandom();
-        string[] pieces = [".", " ", "-", "_", "(", ")", "]", "en", "hi", "x", "BR", "2", "sdh", "forced", "German", "é"];
+        string[] pieces = [".", " ", "-", "_", "(", ")", "]", "en", "hi", "x", "BR", "2", "sdh", "forced", ".descriptions", "German", "é"];
         CaptionPairing pairing = new(["a.mp4", "a].mp4"]);
         for (var round = 0; round < 5000; round++)
         {
@@ -31,6 +31,8 @@ public sealed class NameTests
     [InlineData("talk.es.hi.srt", "es-x-sdh")]
     [InlineData("talk.hi.srt", "hi")]
     [InlineData("talk.forced.it.srt", "it-x-forced")]
+    [InlineData("talk.pt_BR.Descriptions.vtt", "pt-BR-x-describe")]
+    [InlineData("talk.en-x-describe.vtt", "en-x-describe")]
     [InlineData("talk (German).srt", "de")]
     [InlineData("talk.English - SDH.srt", "en-x-sdh")]
     [InlineData("talk.Chinese (Simplified).ttml", "zh-Hans")]

@@ -19,6 +19,33 @@ public sealed class CaptionPageTests(Site site) : IClassFixture<Site>
         Assert.Contains(expected, html, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("none", "No captions yet")]
+    [InlineData("forced", "Only forced subtitles")]
+    [InlineData("live", "Live captions, not reviewed")]
+    public async Task A_video_that_needs_captions_says_why_and_links_to_its_tab(string reason, string expected)
+    {
+        var video = $$"""{"id":"{{Fixtures.Id}}","title":"<b>","visibility":"private","views":1,"reason":"{{reason}}"}""";
+        site.Answer("/api/v1/captions/needed", 200, $$"""{"videos":[{{video}}],"next":"later"}""");
+        var (_, html, _) = await site.OpenAsync("/library/captions");
+        string[] parts = [expected, $"/videos/{Fixtures.Id}?tab=captions", "&lt;b&gt;", "1 view in", "/library/captions?after=later"];
+        Assert.All(parts, part => Assert.Contains(part, html, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_tab_offers_to_review_live_captions_and_does_not_list_descriptions_among_them()
+    {
+        const string Tracks = """
+            {"captions":[{"language":"en","label":"English","origin":"embedded","needs_review":true}],
+            "descriptions":[{"language":"en-x-describe","label":"Scenes","origin":"owner"}]}
+            """;
+        site.Answer(Api, 200, Fixtures.Video);
+        site.Answer($"{Api}/captions", 200, Tracks);
+        site.Answer("/api/v1/jobs", 200, """{"jobs":[]}""");
+        var (_, html, _) = await site.OpenAsync($"/videos/{Fixtures.Id}?tab=captions");
+        Assert.Matches("(?s)From the live stream.*Mark as reviewed: English.*<h2>Spoken descriptions.*Correct Scenes", html);
+    }
+
     [Fact]
     public async Task The_upload_page_has_the_server_pair_its_files()
     {

@@ -30,8 +30,8 @@ public sealed class CaptionJobs(LifecycleDatabase database)
     private const int Priority = 3;
 
     /// <summary>SQL: whether viewers get no track of video <c>v</c>, and its owner has deleted none.</summary>
-    private const string LacksCaptions = """
-        not exists (select from captions where video_id = v.id and source_key = coalesce(v.source_key, '') and not is_withheld)
+    private const string LacksCaptions = $"""
+        not exists (select from captions c where {CaptionRows.IsOfferedSql})
         and not exists (select from video_sources
             where video_id = v.id and source_key is not distinct from v.source_key and cardinality(deleted_captions) > 0)
         """;

@@ -27,8 +27,18 @@ internal static class CaptionRows
     public const string HasWithheldSql =
         "(select count(*) > 0 from captions c where c.video_id = v.id and c.source_key = coalesce(p.source_key, '') and c.is_withheld)";
 
+    /// <summary>SQL: whether viewers get track <c>c</c> as captions of video <c>v</c>.</summary>
+    public const string IsOfferedSql = $"""
+        c.video_id = v.id and c.source_key = coalesce(v.source_key, '') and not c.is_withheld and c.language not like {Descriptions}
+        """;
+
+    /// <summary>SQL: whether track <c>c</c> is as speech recognition or a broadcast's encoder has made it.</summary>
+    public const string NeedsReviewSql = "(c.origin = 'automatic' or (c.origin = 'embedded' and c.is_live))";
+
     /// <summary>SQL: the file that video <c>$1</c> serves.</summary>
     public const string ServedFile = "(select coalesce(source_key, '') from videos where id = $1)";
+
+    private const string Descriptions = $"'%{DescriptionTags.Suffix}'";
 
     public static IReadOnlyList<CaptionTrack> ReadTracks(NpgsqlDataReader row, int column) =>
         row.GetFieldValue<string[]>(column).Select(each => each.Split(' ', 2)).Select(each => new CaptionTrack(each[0], each[1])).ToArray();
@@ -112,6 +122,7 @@ internal static class CaptionRows
             ct
         );
         return others >= CaptionTrack.MaxPerVideo ? CaptionOutcome.TooManyTracks
+            : origin != CaptionOrigin.Owner && DescriptionTags.Matches(language) ? CaptionOutcome.NotSpeech
             : existing > origin || (origin == CaptionOrigin.Embedded && wasDeleted) ? CaptionOutcome.TrackExists
             : null;
     }
@@ -127,11 +138,12 @@ internal static class CaptionRows
         var (track, origin, cues) = captions;
         await connection.ExecuteAsync(
             $"""
-            insert into captions (video_id, language, label, origin, bytes, starts, ends, texts, settings, source_key, is_withheld)
-            values ($1, $2, $3, lower($4), $5, $6, $7, $8, $9, coalesce($10, {ServedFile}), $11)
+            insert into captions (video_id, language, label, origin, bytes, starts, ends, texts, settings, source_key, is_withheld, is_live)
+            values ($1, $2, $3, lower($4), $5, $6, $7, $8, $9, coalesce($10, {ServedFile}), $11,
+                $4 = 'Embedded' and coalesce($10, {ServedFile}) = '' and exists (select from streams where video_id = $1))
             on conflict (video_id, source_key, language) do update
             set label = $3, origin = lower($4), bytes = $5, starts = $6, ends = $7, texts = $8, settings = $9, is_withheld = $11,
-                updated_at = now()
+                is_live = excluded.is_live, updated_at = now()
             """,
             [
                 videoId,
@@ -153,17 +165,18 @@ internal static class CaptionRows
     }
 
     /// <summary>Deletes a language for all the video's files, and keeps it from being extracted from them again.</summary>
-    /// <param name="language"><c>*</c> for all.</param>
+    /// <param name="language"><c>*</c> for all but descriptions.</param>
     /// <returns>The number of deleted tracks.</returns>
     public static Task<int> DeleteAsync(NpgsqlConnection connection, Guid videoId, string language, CancellationToken ct) =>
         connection.ExecuteAsync(
             $"""
             with unindexed as (delete from spoken_words where video_id = $1 and $2 in (language, '*')),
             noted as (
-                update video_sources set deleted_captions = case when cardinality(deleted_captions) < {2 * CaptionTrack.MaxPerVideo}
+                update video_sources set deleted_captions = case when $2 like {Descriptions} then deleted_captions
+                    when cardinality(deleted_captions) < {2 * CaptionTrack.MaxPerVideo}
                     then array_remove(deleted_captions, $2) || $2::text else array['*'] end
                 where video_id = $1 returning 1)
-            delete from captions where video_id = $1 and $2 in (language, '*')
+            delete from captions where video_id = $1 and (language = $2 or ($2 = '*' and language not like {Descriptions}))
                 and (select count(*) from noted) > 0 -- locks the files first, as object cleanup does
             """,
             [videoId, language],
@@ -181,7 +194,8 @@ internal static class CaptionRows
             row => (ServedRange.Read(row, 0), row.GetNullable<double?>(2)),
             ct
         );
-        var spoken = captions.IsWithheld ? [] : RollingCues.Unroll(captions.Cues); // earlier releases have stored the repeats
+        var isSpeech = !captions.IsWithheld && !captions.Track.IsDescriptions;
+        var spoken = isSpeech ? RollingCues.Unroll(captions.Cues) : []; // earlier releases have stored the repeats
         await SpokenIndex.WriteAsync(connection, videoId, captions.Track.Language, spoken.ShownIn(range, seconds), ct);
     }
 }

@@ -23,6 +23,9 @@ public enum CaptionOutcome
 
     /// <summary>The cues go beyond the served trim, and so are meant for the one that is being made.</summary>
     TrimUnfinished,
+
+    /// <summary>The tag is that of descriptions, which cannot be made from the audio.</summary>
+    NotSpeech,
 }
 
 /// <param name="Cues">Includes those that were trimmed off.</param>
@@ -33,7 +36,8 @@ public sealed record CaptionSummary(
     int Cues,
     DateTimeOffset UpdatedAt,
     bool IsServed,
-    bool IsWithheld
+    bool IsWithheld,
+    bool NeedsReview
 );
 
 /// <param name="IsCorrection">Whether the cues were made from the served ones, and so are for that version in any case.</param>
@@ -50,8 +54,9 @@ public sealed class CaptionStore(LifecycleDatabase database)
     public Task<List<CaptionSummary>> ListAsync(Guid videoId, CancellationToken ct) =>
         database.Source.ListAsync(
             $"""
-            select language, label, origin, cardinality(starts), updated_at, source_key = {CaptionRows.ServedFile}, is_withheld
-            from captions
+            select language, label, origin, cardinality(starts), updated_at, source_key = {CaptionRows.ServedFile}, is_withheld,
+                {CaptionRows.NeedsReviewSql}
+            from captions c
             where video_id = $1 and source_key in (select {CaptionRows.ServedFile}
                 union all select coalesce(j.source_key, '') from jobs j where j.video_id = $1 and {PendingEdits.IsPendingSql})
             order by language
@@ -63,7 +68,8 @@ public sealed class CaptionStore(LifecycleDatabase database)
                 row.GetInt32(3),
                 row.GetFieldValue<DateTimeOffset>(4),
                 row.GetBoolean(5),
-                row.GetBoolean(6)
+                row.GetBoolean(6),
+                row.GetBoolean(7)
             ),
             ct
         );
@@ -150,7 +156,7 @@ public sealed class CaptionStore(LifecycleDatabase database)
         return (old is null ? CaptionOutcome.Created : CaptionOutcome.Done, stored.ShownIn(range));
     }
 
-    /// <summary>Makes an automatic track the owner's, and publishes a withheld one.</summary>
+    /// <summary>Makes a track that needs a review the owner's, and publishes a withheld one.</summary>
     public async Task<CaptionOutcome> ApproveAsync(Guid videoId, string language, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
@@ -160,12 +166,20 @@ public sealed class CaptionStore(LifecycleDatabase database)
         }
 
         var captions = await CaptionRows.FindAsync(transaction.Connection, videoId, language, ct);
-        if (captions is { IsWithheld: true } or { Origin: CaptionOrigin.Automatic })
+        var needsReview = await transaction.Connection.ScalarAsync<bool>(
+            $"""
+            select exists (select from captions c
+                where video_id = $1 and language = $2 and source_key = {CaptionRows.ServedFile} and {CaptionRows.NeedsReviewSql})
+            """,
+            [videoId, language],
+            ct
+        );
+        if (captions is not null && (captions.IsWithheld || needsReview))
         {
             var track = captions.Track.Label.EndsWith(CaptionTrack.AutomaticMark, StringComparison.Ordinal)
                 ? new(language, LanguageTags.NameOf(language))
                 : captions.Track;
-            var origin = captions.Origin == CaptionOrigin.Automatic ? CaptionOrigin.Owner : captions.Origin;
+            var origin = needsReview ? CaptionOrigin.Owner : captions.Origin;
             await CaptionRows.WriteAsync(transaction.Connection, videoId, new(track, origin, captions.Cues), ct);
             await transaction.ContentChangedAsync(video, ct);
             await transaction.AuditAsync("video.approve_captions", videoId, [("language", language)], ct);
@@ -175,7 +189,7 @@ public sealed class CaptionStore(LifecycleDatabase database)
         return captions is null ? CaptionOutcome.UnknownTrack : CaptionOutcome.Done;
     }
 
-    /// <param name="language">Null for all tracks, also those that are not extracted yet.</param>
+    /// <param name="language">Null for all captions, also those that are not extracted yet.</param>
     public async Task<CaptionOutcome> DeleteAsync(Guid videoId, string? language, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);

@@ -81,6 +81,8 @@ public sealed record VideoDetails(
 
     public IReadOnlyList<CaptionTrack> Captions { get; init; } = [];
 
+    public IReadOnlyList<CaptionTrack> Descriptions { get; init; } = [];
+
     public bool HasWithheldCaptions { get; init; }
 
     public string SourceKey { get; init; } = ObjectKeys.Source(Id);
@@ -257,7 +259,8 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             Range = ServedRange.Read(row, 24),
             SourceKey = row.GetNullable<string>(26) ?? ObjectKeys.Source(row.GetGuid(0)),
             Poster = PosterOf(row, 27),
-            Captions = CaptionRows.ReadTracks(row, 29),
+            Captions = [.. CaptionRows.ReadTracks(row, 29).Where(track => !track.IsDescriptions)],
+            Descriptions = [.. CaptionRows.ReadTracks(row, 29).Where(track => track.IsDescriptions)],
             RecordingLosses = row.GetNullable<string[]>(34) ?? [],
             HasWithheldCaptions = row.GetBoolean(36),
         };

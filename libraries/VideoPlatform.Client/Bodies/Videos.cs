@@ -43,6 +43,9 @@ public sealed record Video
 
     public IReadOnlyList<CaptionAddress> Captions { get; init; } = [];
 
+    /// <summary>Timed texts that say what the video shows, for a player to speak.</summary>
+    public IReadOnlyList<CaptionAddress> Descriptions { get; init; } = [];
+
     public IReadOnlyList<MomentInfo> Moments { get; init; } = [];
     public DateTimeOffset? DeletedAt { get; init; }
 

@@ -35,6 +35,15 @@ public sealed partial class VideoPlatformClient
     public Task ApproveCaptionsAsync(Guid videoId, string language, CancellationToken ct = default) =>
         RunAsync(new(Post, $"/api/v1/videos/{videoId}/captions/{Segment(language)}/approve") { IsRepeatable = true }, ct);
 
+    /// <summary>Stores timed text that the player speaks, as the track <c>LANGUAGE-x-describe</c>.</summary>
+    public Task PutDescriptionsAsync(Guid videoId, string language, byte[] file, CancellationToken ct = default) =>
+        PutCaptionsAsync(videoId, $"{language.Split("-x-")[0]}-x-describe", file, null, ct);
+
+    /// <summary>Lists the videos without reviewed captions, the most watched first.</summary>
+    /// <param name="owner">For admins, who otherwise get all accounts' videos: an id or email address.</param>
+    public IAsyncEnumerable<VideoNeedingCaptions> ListVideosNeedingCaptionsAsync(string? owner = null, CancellationToken ct = default) =>
+        PagesAsync<VideoNeedingCaptions>(WithQuery("/api/v1/captions/needed", new { owner }), "videos", ct);
+
     public Task DeleteCaptionsAsync(Guid videoId, string language, CancellationToken ct = default) =>
         RunAsync(new(Delete, $"/api/v1/videos/{videoId}/captions/{Segment(language)}"), ct);
 

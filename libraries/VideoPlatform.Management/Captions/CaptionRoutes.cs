@@ -17,6 +17,7 @@ internal static class CaptionRoutes
         return services
             .AddSingleton<CaptionStore>()
             .AddSingleton<CaptionJobs>()
+            .AddSingleton<CaptionGaps>()
             .AddSingleton<SpokenMoments>()
             .AddSingleton<CaptionUploads>()
             .AddBodies(CaptionJson.Default);
@@ -24,19 +25,17 @@ internal static class CaptionRoutes
 
     public static void MapCaptions(this IEndpointRouteBuilder routes)
     {
-        var captions = routes
-            .Tagged("Captions", "A video's caption tracks.")
-            .MapGroup("/api/v1/videos/{videoId}/captions")
-            .RequireAuthorization()
-            .AllowEditors();
+        var tagged = routes.Tagged("Captions", "A video's caption tracks.");
+        tagged.MapCaptionGaps();
+        var captions = tagged.MapGroup("/api/v1/videos/{videoId}/captions").RequireAuthorization().AllowEditors();
         captions
             .MapGet("/", ListAsync)
             .Describe("listCaptions", "List a video's caption tracks")
             .Returns<CaptionsBody>(200, "All tracks, ordered by language.")
             .WithExample(
                 """
-                {"captions":[{"language":"en","label":"English","origin":"owner","cues":412,"updated_at":"2025-01-17T10:30:00Z"}],
-                "can_transcribe":true,"upcoming":[],"withheld":[]}
+                {"captions":[{"language":"en","label":"English","origin":"owner","cues":412,"updated_at":"2025-01-17T10:30:00Z",
+                "needs_review":false}],"can_transcribe":true,"upcoming":[],"withheld":[],"descriptions":[],"upcoming_descriptions":[]}
                 """
             );
         captions
@@ -52,6 +51,7 @@ internal static class CaptionRoutes
             .WithMetadata(new ReadsAnyCharsetAttribute())
             .Describe("putCaptions", "Add or replace a caption track")
             .Note("The body is SRT, WebVTT, ASS, SBV or TTML of at most 10 MB, with any Content-Type. A refusal keeps the old track.")
+            .Note("A tag such as `en-x-describe` stores descriptions, which the player speaks, beside the captions of that language.")
             .Query("label", "The name in a player's menu. Default: the current one, or the language's name.")
             .Query<bool>("automatic", "`true` marks the track as automatic until it is corrected or approved.")
             .Query<bool>("screen", "`true` withholds the track if it looks like flight data. For files that no person has chosen.")
@@ -70,8 +70,8 @@ internal static class CaptionRoutes
             );
         captions
             .MapPost("/clear", ClearAsync)
-            .Describe("clearCaptions", "Delete all tracks, and extract no subtitles from the video's present files")
-            .Returns(204, "The video has no tracks.");
+            .Describe("clearCaptions", "Delete all captions, and extract no subtitles from the video's present files")
+            .Returns(204, "The video has no captions. Its descriptions stay.");
         captions
             .MapDelete("/{language}", DeleteAsync)
             .Describe("deleteCaptions", "Delete a caption track")
@@ -79,7 +79,7 @@ internal static class CaptionRoutes
             .Fails(Problems.UnknownCaptions);
         captions
             .MapPost("/{language}/approve", ApproveAsync)
-            .Describe("approveCaptions", "Approve an automatic track, or publish a withheld one")
+            .Describe("approveCaptions", "Mark a track as reviewed, or publish a withheld one")
             .Returns(204, "Viewers get the track, and it is not marked as automatic.")
             .Fails(Problems.UnknownCaptions);
         captions
@@ -103,15 +103,24 @@ internal static class CaptionRoutes
     )
     {
         var tracks = (await captions.ListAsync(managed.Video.Id, ct)).ToLookup(
-            each => (each.IsServed, each.IsWithheld),
-            each => new CaptionBody(each.Track.Language, each.Track.Label, $"{each.Origin}".ToLowerInvariant(), each.Cues, each.UpdatedAt)
+            each => (each.IsServed, each.IsWithheld, each.Track.IsDescriptions),
+            each => new CaptionBody(
+                each.Track.Language,
+                each.Track.Label,
+                $"{each.Origin}".ToLowerInvariant(),
+                each.Cues,
+                each.UpdatedAt,
+                each.NeedsReview
+            )
         );
         return PlainJson.Answer(
             new CaptionsBody(
-                [.. tracks[(true, false)]],
+                [.. tracks[(true, false, false)]],
                 options.Value.Endpoint is not null,
-                [.. tracks[(false, false)]],
-                [.. tracks[(true, true)]]
+                [.. tracks[(false, false, false)]],
+                [.. tracks[(true, true, false)]],
+                [.. tracks[(true, false, true)]],
+                [.. tracks[(false, false, true)]]
             ),
             CaptionJson.Default.CaptionsBody
         );
@@ -172,7 +181,11 @@ internal static class CaptionRoutes
                     cues,
                     current => Matches(request, current),
                     ct,
-                    new(IsCorrection: request.Headers.IfMatch.Any(tag => tag != "*"), automatic == true, screen == true)
+                    new(
+                        IsCorrection: request.Headers.IfMatch.Any(tag => tag != "*"),
+                        automatic == true,
+                        screen == true && !DescriptionTags.Matches(language)
+                    )
                 );
                 return RefusalOf(outcome) ?? new WebVttResult(shown, outcome == CaptionOutcome.Created ? Status201Created : Status200OK);
             }
@@ -236,6 +249,7 @@ internal static class CaptionRoutes
             CaptionOutcome.TrimUnfinished => Problems.CaptionConflict.ToResult(
                 "The cues go beyond the video's end, and its trim is being changed. Send them again when that is finished."
             ),
+            CaptionOutcome.NotSpeech => Problems.CaptionConflict.ToResult("Descriptions cannot be made from the audio."),
             CaptionOutcome.NoAudio => Problems.CaptionConflict.ToResult("The video has no audio."),
             CaptionOutcome.OtherJobOpen => Problems.CaptionConflict.ToResult(
                 "Another language is being transcribed. Wait, or cancel its job."

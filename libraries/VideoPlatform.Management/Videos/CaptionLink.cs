@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Captions;
+
 namespace VideoPlatform.Management.Videos;
 
 /// <summary>A caption track as viewers get it.</summary>
@@ -5,9 +7,9 @@ namespace VideoPlatform.Management.Videos;
 public sealed record CaptionLink(string Language, string Label, string Url)
 {
     /// <param name="manifest">The address of the video's multivariant playlist.</param>
-    internal static IReadOnlyList<CaptionLink>? AllOf(VideoDetails video, string manifest, string query)
+    internal static IReadOnlyList<CaptionLink>? AllOf(IReadOnlyList<CaptionTrack> tracks, VideoDetails video, string manifest, string query)
     {
-        if (video.Served is null || video.Captions.Count == 0)
+        if (video.Served is null || tracks.Count == 0)
         {
             return null;
         }
@@ -15,7 +17,7 @@ public sealed record CaptionLink(string Language, string Label, string Url)
         var stream = manifest[..manifest.LastIndexOf('/')];
         return
         [
-            .. video.Captions.Select(track => new CaptionLink(
+            .. tracks.Select(track => new CaptionLink(
                 track.Language,
                 track.Label,
                 $"{stream}/segment/{track.SegmentOf(video.Version)}{query}"

@@ -47,6 +47,9 @@ public sealed record PublicVideoBody(
     /// <summary>Present once the video is ready, if it has any.</summary>
     public IReadOnlyList<CaptionLink>? Captions { get; init; }
 
+    /// <summary>Timed texts that say what the video shows, for a player to speak. Present like `captions`.</summary>
+    public IReadOnlyList<CaptionLink>? Descriptions { get; init; }
+
     /// <summary>Only in the results of a search, if its words are spoken in the video.</summary>
     public IReadOnlyList<MomentBody>? Moments { get; init; }
 
@@ -74,6 +77,7 @@ public sealed record PublicVideoBody(
         )
         {
             Captions = video.Captions,
+            Descriptions = video.Descriptions,
             OriginalDate = video.OriginalDate,
         };
 
@@ -93,6 +97,7 @@ public sealed record PublicVideoBody(
             Poster = Poster,
             Storyboard = Storyboard,
             Captions = Captions,
+            Descriptions = Descriptions,
             Downloads = [],
             Owned = false,
         };

@@ -106,6 +106,9 @@ public sealed record VideoBody(
     /// <summary>Present once the video is ready, if it has any.</summary>
     public IReadOnlyList<CaptionLink>? Captions { get; init; }
 
+    /// <summary>Timed texts that say what the video shows, for a player to speak. Present like `captions`.</summary>
+    public IReadOnlyList<CaptionLink>? Descriptions { get; init; }
+
     /// <summary>Only in the results of a search, if its words are spoken in the video.</summary>
     public IReadOnlyList<MomentBody>? Moments { get; init; }
 
@@ -182,7 +185,8 @@ public sealed record VideoBody(
             Seekable = video.IsSeekable ? VideoAddresses.Seekable(video.Id, request, query) : null,
             Poster = addresses.Poster,
             Storyboard = addresses.Storyboard,
-            Captions = CaptionLink.AllOf(video, addresses.Playback.Hls, query),
+            Captions = CaptionLink.AllOf(video.Captions, video, addresses.Playback.Hls, query),
+            Descriptions = CaptionLink.AllOf(video.Descriptions, video, addresses.Playback.Hls, query),
             Downloads = [.. video.Files.Select(file => DownloadBody.Of(file, request))],
             DeletedAt = video.State == VideoState.Deleted ? video.UpdatedAt : null,
             Takedown = video.Takedown,

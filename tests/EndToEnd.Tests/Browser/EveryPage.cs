@@ -25,6 +25,7 @@ internal static class EveryPage
             "/library",
             "/library?view=table",
             "/library?status=deleted",
+            "/library/captions",
             "/upload",
             "/imports",
             "/jobs",

@@ -69,6 +69,7 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
             { "GET", "/api/v1/videos" },
             { "GET", "/api/v1/videos/{videoId}" },
             { "PATCH", "/api/v1/videos/{videoId}" },
+            { "GET", "/api/v1/captions/needed" },
             { "GET", "/api/v1/videos/{videoId}/captions" },
             { "DELETE", "/api/v1/videos/{videoId}/captions/{language}" },
             { "GET", "/api/v1/videos/{videoId}/captions/{language}" },

@@ -82,7 +82,8 @@ internal sealed class ToolPlatform(TestStore store) : IAsyncDisposable
             );
             facts.Add(Convert.ToBase64String(await http.GetByteArrayAsync($"{path}/source")));
             facts.Add(await http.GetStringAsync($"{path}/chapters"));
-            foreach (var track in await EntriesAsync($"{path}/captions", "captions"))
+            var descriptions = await EntriesAsync($"{path}/captions", "descriptions");
+            foreach (var track in (await EntriesAsync($"{path}/captions", "captions")).Concat(descriptions))
             {
                 facts.AddRange([
                     .. Fields(track, "language label origin"),

@@ -84,6 +84,7 @@ public sealed class ToolTests(Servers servers)
     {
         File.Copy(await ClipAsync(), $"{_folder}/talk.mp4");
         await Tool.CheckedAsync("ffmpeg", "-v", "error", "-i", await ClipAsync(), "-frames:v", "1", $"{_folder}/talk.poster.jpg");
+        await WriteAsync("talk.de.descriptions.srt", Cue);
         await WriteAsync("talk.de.srt", Cue);
         await WriteAsync(
             "talk.json",
@@ -96,6 +97,7 @@ public sealed class ToolTests(Servers servers)
         await platform.RunAsync(0, "upload", _folder, "--wait");
         var library = await platform.ReadLibraryAsync();
         Assert.Empty("duration=2 custom_poster=True label=Wien visibility=public tags=[]".Split(' ').Except(library));
+        Assert.Contains("language=de-x-describe", library);
         await platform.RunAsync(0, "export", _export);
         Assert.Contains("1 skipped.", await platform.RunAsync(0, "export", _export), StringComparison.Ordinal);
         await platform.RegisterAsync("second@example.com");
@@ -103,6 +105,10 @@ public sealed class ToolTests(Servers servers)
         Assert.Equal(library, await platform.ReadLibraryAsync());
 
         var copy = $"{(await platform.ListAsync(0, "list"))[0].GetProperty("id")}";
+        Assert.Single(await platform.ListAsync(0, "captions", "list", copy, "--descriptions"));
+        Assert.Empty(await platform.ListAsync(0, "captions", "delete", copy, "de", "--descriptions"));
+        await platform.RunAsync(0, "captions", "delete", copy, "de");
+        Assert.Empty(await platform.ListAsync(0, "captions", "needed")); // it is silent
         await platform.RunAsync(2, "trim", copy);
         await platform.RunAsync(0, "trim", copy, "--start", "1.5", "--remove-older");
         Assert.Contains("duration=1.5", await platform.ReadLibraryAsync());

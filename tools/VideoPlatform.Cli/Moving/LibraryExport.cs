@@ -97,8 +97,8 @@ internal sealed class LibraryExport(VideoPlatformClient client, MoveReport repor
     {
         var isExtracted = await HasNoMoreSubtitlesAsync(video, ct); // first, because the extraction can end meanwhile
         var list = await client.GetCaptionListAsync(video.Id, ct);
-        List<CaptionInfo> tracks = [.. list.Captions, .. list.Withheld];
-        var automatic = tracks.FindAll(track => track.Origin == "automatic").ConvertAll(track => track.Language);
+        List<CaptionInfo> tracks = [.. list.Captions, .. list.Withheld, .. list.Descriptions];
+        var automatic = tracks.FindAll(track => track.NeedsReview || track.Origin == "automatic").ConvertAll(track => track.Language);
         var chapters = await client.GetChaptersAsync(video.Id, ct);
         var versions = video.IsReady && video.Version != 1 ? await client.ListVersionsAsync(video.Id, ct) : [];
         var trim = versions

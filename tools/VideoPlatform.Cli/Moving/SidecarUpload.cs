@@ -59,6 +59,7 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
         var tracks = await client.GetCaptionListAsync(video.Id, ct);
         var present = tracks
             .Captions.Concat(tracks.Withheld)
+            .Concat(tracks.Descriptions)
             .Where(track => track.Origin == "owner" || IsAutomatic(track.Language))
             .Select(track => LanguageTags.Normalize(track.Language));
         var missing = file.Files.Captions.ExceptBy(present, each => LanguageTags.Normalize(each.Key)).ToDictionary();
