@@ -1,5 +1,8 @@
 // Keeps a login's secret until its launch, without a cookie: in the platform's postMessage storage, or else in the window's own.
-const answerWithinMs = 2000;
+/** Storing has a fallback. Reading has none, so it outwaits a course page that is busy loading. */
+const answerWithinMs = { 'lti.put_data': 2000, 'lti.get_data': 15_000 };
+
+type Subject = keyof typeof answerWithinMs;
 
 /** `platform` is on the origin of its authorization endpoint, and `storage` is its lti_storage_target. */
 export type Login = { platform?: string; storage?: string; state?: string };
@@ -12,7 +15,7 @@ function frameOf(name: string): Window {
   }
 }
 
-function askPlatform({ platform, storage, state }: Login, subject: string, value?: string): Promise<{ value?: string } | undefined> {
+function askPlatform({ platform, storage, state }: Login, subject: Subject, value?: string): Promise<{ value?: string } | undefined> {
   if (!platform || self === top) return Promise.resolve(undefined);
   const { origin } = new URL(platform);
   const id = `${subject}-${state}`;
@@ -21,7 +24,7 @@ function askPlatform({ platform, storage, state }: Login, subject: string, value
       const isAnswer = event.origin === origin && event.data?.subject === `${subject}.response` && event.data.message_id === id;
       if (isAnswer) resolve(event.data.error ? undefined : event.data);
     });
-    setTimeout(() => resolve(undefined), answerWithinMs);
+    setTimeout(() => resolve(undefined), answerWithinMs[subject]);
     frameOf(storage || '_parent').postMessage({ subject, message_id: id, key: `lti-${state}`, value }, origin);
   });
 }

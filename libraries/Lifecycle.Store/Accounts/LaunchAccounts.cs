@@ -6,6 +6,28 @@ internal static class LaunchAccounts
     public static async Task<User> CreateAsync(LifecycleTransaction transaction, string name, Role role, CancellationToken ct) =>
         (await UserStore.InsertAsync(transaction, $"{name}.{Guid.NewGuid():N}@lti.invalid", "", role, "lti", ct))!;
 
+    /// <summary>Closes the account that a person has left, unless an admin has given it a login, or it still owns content.</summary>
+    public static async Task CloseIfUnusedAsync(LifecycleTransaction transaction, LockedAccount account, CancellationToken ct)
+    {
+        // The locks keep an upload from finishing before the closure aborts it.
+        var isUnused = await transaction.Connection.ScalarAsync<bool>(
+            """
+            with owned as materialized (select state from videos where owner_id = $1 order by id for update)
+            select password_hash = '' and role <> 'admin' and email like '%@lti.invalid'
+                and not exists (select from owned where state = any($2) or state = 'COMPLETING')
+                and not exists (select from channels where owner_id = $1)
+                and not exists (select from streams where owner_id = $1)
+            from users where id = $1
+            """,
+            [account.User.Id, VideoLifecycle.VisibleNames],
+            ct
+        );
+        if (isUnused)
+        {
+            await account.CloseAsync(ct);
+        }
+    }
+
     /// <summary>Each connected person gets a separate account again, and so keeps their scores.</summary>
     public static async Task DisconnectAsync(LifecycleTransaction transaction, Guid userId, CancellationToken ct)
     {

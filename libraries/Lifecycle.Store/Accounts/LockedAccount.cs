@@ -90,6 +90,22 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
         );
     }
 
+    public async Task CloseAsync(CancellationToken ct)
+    {
+        await transaction.AuditAsync("user.delete", user.Id, [("email", user.Email)], ct);
+        await EvictAsync(ct);
+        await transaction.Connection.ExecuteAsync(
+            """
+            with ungrouped as (delete from group_members where user_id = $1), revoked as (delete from grants where user_id = $1),
+                withdrawn as (delete from offers where lower(email) = lower($2)
+                    and lower($2) = (select verified_email from users where id = $1))
+            update users set closed_at = now(), role = 'user', email = id || '@closed.invalid', verified_email = null where id = $1
+            """,
+            [user.Id, user.Email],
+            ct
+        );
+    }
+
     /// <summary>The new fencing token refuses clients that are still sending. Upload cleanup then removes what they have sent.</summary>
     private Task<int> EndUploadsAsync(CancellationToken ct) =>
         ExecuteAsync(

@@ -132,18 +132,7 @@ public sealed partial class UserStore
             return UserChangeOutcome.NotAllowed;
         }
 
-        await transaction.AuditAsync("user.delete", id, [("email", account.User.Email)], ct);
-        await account.EvictAsync(ct);
-        await transaction.Connection.ExecuteAsync(
-            """
-            with ungrouped as (delete from group_members where user_id = $1), revoked as (delete from grants where user_id = $1),
-                withdrawn as (delete from offers where lower(email) = lower($2)
-                    and lower($2) = (select verified_email from users where id = $1))
-            update users set closed_at = now(), role = 'user', email = id || '@closed.invalid', verified_email = null where id = $1
-            """,
-            [id, account.User.Email],
-            ct
-        );
+        await account.CloseAsync(ct);
         await transaction.CommitAsync(ct);
         return UserChangeOutcome.Changed;
     }

@@ -19,6 +19,7 @@ public sealed partial class ClockSteps(LifecycleDatabase database, ILogger<Clock
         ("streams", "workflow_due"),
         ("imports", "due"),
         ("lti_scores", "due"),
+        ("lti_uses", "mail_due"),
         ("webhook_deliveries", "lease_until"),
         ("webhook_deliveries", "due"),
         ("idempotency_keys", "lease_until"),

@@ -22,10 +22,11 @@ internal static class LtiCourses
 
         await transaction.Connection.ExecuteAsync(
             """
+            with noted as (update lti_courses set shares_results = $4::boolean where group_id = $1 and shares_results <> $4::boolean)
             insert into group_members as m (group_id, user_id, role, lapses_at) values ($1, $2, 'member', now() + $3)
             on conflict (group_id, user_id) do update set lapses_at = excluded.lapses_at where m.lapses_at is not null
             """,
-            [groupId, userId, _lapsesAfter],
+            [groupId, userId, _lapsesAfter, launch.LineItem is null ? null : launch.SharesResults],
             ct
         );
         return groupId;

@@ -25,7 +25,8 @@ public sealed class LtiIdentities(LifecycleDatabase database)
     {
         await using var transaction = await database.BeginAsync(ct);
         if (
-            await LtiCodes.UseAsync(transaction, LtiCodes.Connect, code, ct) is not { } userId
+            await LockedAccount.LockAsync(transaction, session.User.Id, ct) is not { } former
+            || await LtiCodes.UseAsync(transaction, LtiCodes.Connect, code, ct) is not { } userId
             || await transaction.Connection.ExecuteAsync(
                 "update lti_identities set user_id = $2, is_connected = true where id = $1 and not is_connected",
                 [session.IdentityId, userId],
@@ -48,6 +49,7 @@ public sealed class LtiIdentities(LifecycleDatabase database)
             ct
         );
         await transaction.AuditAsync("user.connect_lti", userId, [("platform", $"{session.PlatformId}")], ct);
+        await LaunchAccounts.CloseIfUnusedAsync(transaction, former, ct);
         await transaction.CommitAsync(ct);
         return true;
     }

@@ -19,5 +19,8 @@ public sealed record LtiLaunch(Guid PlatformId, string DeploymentId, string Subj
     /// <summary>The address of the gradebook's column, if the person is a learner whose score may be sent.</summary>
     public string? LineItem { get; init; }
 
+    /// <summary>Whether the tool may also read that column.</summary>
+    public bool SharesResults { get; init; }
+
     public DeepLinkReturn? Return { get; init; }
 }

@@ -7,7 +7,8 @@ public sealed record ClaimedScore(
     string Subject,
     string LineItem,
     int Percent,
-    DateTimeOffset ChangedAt
+    DateTimeOffset ChangedAt,
+    bool SharesResults
 );
 
 /// <summary>Keeps what learners have watched of graded links. Each row is its own outbox, so only the newest score is sent.</summary>
@@ -83,7 +84,8 @@ public sealed class LtiScores(LifecycleDatabase database)
                   select d.id from lti_scores d join lti_courses c on c.group_id = d.group_id join lti_platforms p on p.id = c.platform_id
                   where d.due <= now() and (p.grades_paused_until is null or p.grades_paused_until <= now())
                   order by d.attempts, d.due limit $1 for update of d skip locked))
-            returning s.id, s.lease_token, i.platform_id, i.subject, s.line_item, s.percent, s.changed_at
+            returning s.id, s.lease_token, i.platform_id, i.subject, s.line_item, s.percent, s.changed_at,
+                (select shares_results from lti_courses where group_id = s.group_id)
             """,
             [most, _lease],
             row => new ClaimedScore(
@@ -93,7 +95,8 @@ public sealed class LtiScores(LifecycleDatabase database)
                 row.GetString(3),
                 row.GetString(4),
                 row.GetInt32(5),
-                row.GetFieldValue<DateTimeOffset>(6)
+                row.GetFieldValue<DateTimeOffset>(6),
+                row.GetBoolean(7)
             ),
             ct
         );

@@ -36,7 +36,7 @@ public sealed class LtiUses(LifecycleDatabase database)
     private const string IsItsGrant =
         "g.group_id = u.group_id and (g.video_id = u.video_id or g.playlist_id = u.playlist_id or g.channel_id = u.channel_id)";
 
-    private const string Owned = """
+    internal const string Owned = """
         (select u.*, 'video' as kind, v.id::text as content_id, coalesce(v.title, v.file_name, '') as title, v.owner_id
          from lti_uses u join videos v on v.id = u.video_id and v.state <> 'DELETED'
          union all

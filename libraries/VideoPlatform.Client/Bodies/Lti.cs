@@ -31,7 +31,11 @@ public sealed record LtiPlatformEdit(
 /// <summary>What a learning platform needs to know about the tool.</summary>
 public sealed record LtiToolInfo(string LoginUrl, string LaunchUrl, string JwksUrl, string CustomParameter);
 
-public sealed record LtiSetup(IReadOnlyList<LtiPlatformInfo> Platforms, LtiToolInfo Tool);
+public sealed record LtiSetup(IReadOnlyList<LtiPlatformInfo> Platforms, LtiToolInfo Tool)
+{
+    /// <summary>The tool's key as PEM, for a platform that cannot read a key set.</summary>
+    public string? PublicKey { get; init; }
+}
 
 public sealed record LtiRegistrationLink(string Url);
 

@@ -21,7 +21,8 @@ public sealed record LtiPlatformRequest(
     [property: Field(FieldSyntax.Trimmed)] string? TokenAudience
 );
 
-public sealed record LtiPlatformsBody(IReadOnlyList<LtiPlatform> Platforms, ToolAddresses Tool);
+/// <param name="PublicKey">The tool's key as PEM, for a platform that cannot read a key set.</param>
+public sealed record LtiPlatformsBody(IReadOnlyList<LtiPlatform> Platforms, ToolAddresses Tool, string PublicKey);
 
 public sealed record LtiRegistrationLinkBody(string Url);
 

@@ -49,6 +49,12 @@ internal static class LtiLaunchRoutes
     )
     {
         var known = LtiValues.IsId(iss) ? await platforms.OfIssuerAsync(iss, ct) : [];
+        if (known.Count == 0 && LtiValues.IsId(iss))
+        {
+            // OpenIddict ends the issuer with a slash only in its tokens. Those must still match exactly.
+            known = await platforms.OfIssuerAsync($"{iss}/", ct);
+        }
+
         if (known.FindAll(each => string.IsNullOrEmpty(client) || each.ClientId == client) is not [var platform])
         {
             return Problems.UnknownLtiPlatform.ToResult();

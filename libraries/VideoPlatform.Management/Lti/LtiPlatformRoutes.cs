@@ -24,7 +24,7 @@ internal static class LtiPlatformRoutes
         admin
             .MapGet("/platforms", ListAsync)
             .Describe("listLtiPlatforms", "List the learning platforms, and this tool's addresses")
-            .Returns<LtiPlatformsBody>(200, "All of them.", $$"""{"platforms":[{{Sample}}],"tool":{{ToolSample}}}""");
+            .Returns<LtiPlatformsBody>(200, "All of them.", $$"""{"platforms":[{{Sample}}],"tool":{{ToolSample}},"public_key":"k3Jd"}""");
         admin
             .MapPost("/platforms", CreateAsync)
             .Describe("createLtiPlatform", "Connect a learning platform by hand")
@@ -55,8 +55,11 @@ internal static class LtiPlatformRoutes
             .Fails(Problems.UnknownLink, Problems.LtiRefused, Problems.LtiPlatformTaken);
     }
 
-    private static async Task<IResult> ListAsync(HttpRequest request, LtiPlatforms platforms, CancellationToken ct) =>
-        PlainJson.Answer(new LtiPlatformsBody(await platforms.ListAsync(ct), ToolAddresses.Of(request)), LtiJson.Default.LtiPlatformsBody);
+    private static async Task<IResult> ListAsync(HttpRequest request, LtiPlatforms platforms, ToolKey key, CancellationToken ct) =>
+        PlainJson.Answer(
+            new LtiPlatformsBody(await platforms.ListAsync(ct), ToolAddresses.Of(request), await key.PublicPemAsync(ct)),
+            LtiJson.Default.LtiPlatformsBody
+        );
 
     private static Task<IResult> CreateAsync(LtiPlatformRequest body, LtiPlatforms platforms, CancellationToken ct) =>
         StoreAsync(new LtiPlatform(Guid.CreateVersion7(), "", "", "", [], "", "", "", null).With(body), null, platforms, ct);

@@ -1,3 +1,4 @@
+using Lifecycle.Store.Accounts;
 using Lifecycle.Tests.Access;
 using Testing.Lti;
 
@@ -72,6 +73,32 @@ public sealed partial class LtiTests
         await second.ExpectAsync("GET lti/session", null, "401 lti-session-ended");
     }
 
+    [Theory]
+    [InlineData("", 0)]
+    [InlineData("from an admin's reset link", 1)]
+    public async Task Connecting_removes_the_launchs_account_unless_it_has_a_login(string passwordHash, long remaining)
+    {
+        var launch = await LaunchAsync("teacher 2", "b");
+        var former = await AccountOfAsync("teacher 2");
+        var uploaded = await VideoAsync(former);
+        _teacher = launch;
+        var link = await LinkAsync(id: uploaded);
+        await shared.Store.ExecuteAsync("update users set password_hash = $2 where id = $1", former, passwordHash);
+
+        await ConnectAsync(launch, _owner);
+
+        await Poll.UntilAsync(
+            async () =>
+            {
+                await _host.Get<ClosedAccounts>().PassAsync(Ct);
+                return await shared.Store.ScalarAsync<long>("select count(*) from users where id = $1", former) == remaining;
+            },
+            Timely.Within(10),
+            "the cleanup"
+        );
+        Assert.Equal("active", await StateAsync("b", link));
+    }
+
     [Fact]
     public async Task A_password_reset_disconnects_the_account()
     {
@@ -99,6 +126,7 @@ public sealed partial class LtiTests
         await RegisterAsync(code, "", "404 unknown-link");
 
         Assert.Equal($"{_host.Http.BaseAddress}lti/jwks", $"{_lms.Registered!["jwks_uri"]}");
+        Assert.EndsWith(TestLms.ResultScope, $"{_lms.Registered["scope"]}");
         Assert.Contains("$Context.id.history", $"{_lms.Registered[TestLms.ToolConfiguration]}");
         var launch = await LaunchAsync("teacher", "a");
         await _admin.ExpectAsync($"PATCH {_platform}", new { issuer = "another" }, "400 invalid-field");

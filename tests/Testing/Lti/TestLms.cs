@@ -16,6 +16,7 @@ public sealed partial class TestLms : IAsyncDisposable
     public const string DeepLinkClaim = "https://purl.imsglobal.org/spec/lti-dl/claim/";
     public const string ToolConfiguration = "https://purl.imsglobal.org/spec/lti-tool-configuration";
 
+    public const string ResultScope = "https://purl.imsglobal.org/spec/lti-ags/scope/result.readonly";
     private const string ScoreScope = "https://purl.imsglobal.org/spec/lti-ags/scope/score";
 
     private static readonly JsonWebTokenHandler _tokens = new() { SetDefaultTimesOnTokenCreation = false };
@@ -42,6 +43,11 @@ public sealed partial class TestLms : IAsyncDisposable
 
     public bool RefusesScores { get; set; }
 
+    public JsonObject? LastScore { get; private set; }
+
+    /// <summary>The response to a read of the gradebook. While it is null, launches do not offer that.</summary>
+    public (int Status, string Body)? Grades { get; set; }
+
     public ConcurrentQueue<(string Course, string Person, int Score, string Progress)> Scores { get; } = [];
 
     /// <summary>What the tool has sent in a dynamic registration.</summary>
@@ -59,6 +65,8 @@ public sealed partial class TestLms : IAsyncDisposable
             token_url = $"{Issuer}/token",
             jwks_url = $"{Issuer}/keys",
         };
+
+    private string Scope => Grades is null ? ScoreScope : $"{ScoreScope} {ResultScope}";
 
     public static async Task<TestLms> StartAsync(Uri toolKeys)
     {
@@ -92,7 +100,7 @@ public sealed partial class TestLms : IAsyncDisposable
                 "{{DeepLinkClaim}}deep_linking_settings":
                   {"deep_link_return_url":"{{Issuer}}/return","accept_types":["ltiResourceLink"],"data":"opaque"},
                 "https://purl.imsglobal.org/spec/lti-ags/claim/endpoint":
-                  {"scope":["{{ScoreScope}}"],"lineitem":"{{Issuer}}/item?course={{course}}"},
+                  {"scope":["{{Scope.Replace(" ", "\",\"")}}"],"lineitem":"{{Issuer}}/item?course={{course}}"},
                 "{{Claim}}roles":["http://purl.imsglobal.org/vocab/lis/v2/membership#{{role}}",
                   "http://purl.imsglobal.org/vocab/lis/v2/institution/person#Administrator"]}
                 """
@@ -157,6 +165,7 @@ public sealed partial class TestLms : IAsyncDisposable
                 authorization_endpoint = $"{Issuer}/auth",
                 token_endpoint = $"{Issuer}/token",
                 jwks_uri = $"{Issuer}/keys",
+                scopes_supported = new[] { ScoreScope, ResultScope },
                 registration_endpoint = $"{Issuer}/register",
             });
         _app.MapPost("/register", (HttpRequest request, JsonObject tool) =>
@@ -168,9 +177,16 @@ public sealed partial class TestLms : IAsyncDisposable
         _app.MapPost("/token", async (HttpRequest request) =>
         {
             var form = await request.ReadFormAsync(Ct);
-            Assert.Equal($"client_credentials {ScoreScope}", $"{form["grant_type"]} {form["scope"]}");
+            Assert.Equal($"client_credentials {Scope}", $"{form["grant_type"]} {form["scope"]}");
             Assert.Equal(ClientId, $"{(await VerifyAsync(form["client_assertion"], $"{Issuer}/token"))["sub"]}");
             return new { access_token = "to-grade", expires_in = 3600 };
+        });
+        _app.MapGet("/item/results", (HttpRequest request) =>
+        {
+            Assert.Equal("Bearer to-grade", request.Headers.Authorization);
+            Assert.Equal("application/vnd.ims.lis.v2.resultcontainer+json", request.Headers.Accept);
+            Assert.Equal(["course", "user_id"], request.Query.Keys);
+            return Results.Text(Grades?.Body, statusCode: Grades?.Status);
         });
         _app.MapPost("/item/scores", async (HttpRequest request, string course, JsonObject score) =>
         {
@@ -185,6 +201,7 @@ public sealed partial class TestLms : IAsyncDisposable
                 return Results.StatusCode(503);
             }
 
+            LastScore = score;
             LastScoreTime = (DateTimeOffset)score["timestamp"]!;
             Scores.Enqueue((course, $"{score["userId"]}", (int)score["scoreGiven"]!, $"{score["activityProgress"]}"));
             return Results.NoContent();

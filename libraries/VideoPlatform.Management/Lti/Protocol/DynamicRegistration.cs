@@ -61,7 +61,9 @@ internal sealed class DynamicRegistration(LmsHttp http, SiteStore site)
             ["initiate_login_uri"] = tool.LoginUrl,
             ["redirect_uris"] = new JsonArray(tool.LaunchUrl),
             ["jwks_uri"] = tool.JwksUrl,
-            ["scope"] = ScoreScope,
+            ["scope"] = platform.ListAt("scopes_supported").Contains(ResultScope, StringComparer.Ordinal)
+                ? $"{ScoreScope} {ResultScope}"
+                : ScoreScope,
             [ToolConfiguration] = new JsonObject
             {
                 ["domain"] = new Uri(tool.LaunchUrl).Authority,

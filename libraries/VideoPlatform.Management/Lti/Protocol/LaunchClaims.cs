@@ -39,7 +39,7 @@ public static class LaunchClaims
             TitleOf(context.TextAt("title")) ?? TitleOf(context.TextAt("label")) ?? TitleOf(course) ?? "?"
         )
         {
-            PersonName = claims.TextAt("name"),
+            PersonName = claims.TextAt("name") ?? $"{claims.TextAt("given_name")} {claims.TextAt("family_name")}",
             IsInstructor = isInstructor,
             History =
             [
@@ -51,6 +51,7 @@ public static class LaunchClaims
             ],
             LinkId = !isPicking && Guid.TryParse(custom.TextAt(LinkParameter), out var link) ? link : null,
             LineItem = isGradable && grades.TextAt("lineitem") is var item && IsUrl(item) ? item : null,
+            SharesResults = grades.ListAt("scope").Contains(ResultScope, StringComparer.Ordinal),
             Return = isPicking ? ReturnOf(claims.At($"{DeepLinkClaim}deep_linking_settings")) : null,
         };
     }

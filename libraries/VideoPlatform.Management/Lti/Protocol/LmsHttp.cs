@@ -20,7 +20,7 @@ internal sealed class LmsHttp(WebhookTargets targets) : IDisposable
     {
         Timeout = TimeSpan.FromSeconds(10),
         MaxResponseContentBufferSize = 1 << 20,
-        DefaultRequestHeaders = { { "User-Agent", "VideoPlatform-LTI/1.0" }, { "Accept", "application/json" } },
+        DefaultRequestHeaders = { { "User-Agent", "VideoPlatform-LTI/1.0" } },
     };
 
     /// <summary>Without a charset, because Moodle compares the whole header.</summary>
@@ -28,17 +28,24 @@ internal sealed class LmsHttp(WebhookTargets targets) : IDisposable
 
     /// <param name="body">Null for a GET.</param>
     /// <exception cref="LtiException">The request has failed.</exception>
-    public async Task<byte[]> SendAsync(string url, string? bearer, HttpContent? body, CancellationToken ct)
+    public Task<byte[]> SendAsync(string url, string? bearer, HttpContent? body, CancellationToken ct) =>
+        SendAsync(url, bearer, body, "application/json", ct);
+
+    public async Task<byte[]> SendAsync(string url, string? bearer, HttpContent? body, string accept, CancellationToken ct)
     {
         LtiException.Require(bearer?.IsPrintableAscii() != false, "The learning platform's token is invalid.");
         using HttpRequestMessage request = new(body is null ? HttpMethod.Get : HttpMethod.Post, url) { Content = body };
+        request.Headers.Accept.Add(new(accept));
         request.Headers.Authorization = string.IsNullOrEmpty(bearer) ? null : new("Bearer", bearer);
         try
         {
             using var response = await _http.SendAsync(request, ct);
             return response.IsSuccessStatusCode
                 ? await response.Content.ReadAsByteArrayAsync(ct)
-                : throw new LtiException($"The learning platform responded with {(int)response.StatusCode}.", isOutage: true);
+                : throw new LtiException($"The learning platform responded with {(int)response.StatusCode}.", isOutage: true)
+                {
+                    Status = (int)response.StatusCode,
+                };
         }
         catch (Exception exception)
             when (exception is HttpRequestException or SocketException or TaskCanceledException && !ct.IsCancellationRequested)

@@ -7,6 +7,9 @@ public sealed class LtiException(string reason, bool isOutage = false) : Excepti
 
     public bool IsTimeout { get; init; }
 
+    /// <summary>That of the platform's response, if there was one.</summary>
+    public int? Status { get; init; }
+
     internal static void Require([System.Diagnostics.CodeAnalysis.DoesNotReturnIf(false)] bool holds, string reason)
     {
         if (!holds)

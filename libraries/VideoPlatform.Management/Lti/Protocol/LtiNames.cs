@@ -8,6 +8,7 @@ internal static class LtiNames
     public const string DeepLinkClaim = "https://purl.imsglobal.org/spec/lti-dl/claim/";
     public const string GradeClaim = "https://purl.imsglobal.org/spec/lti-ags/claim/endpoint";
     public const string ScoreScope = "https://purl.imsglobal.org/spec/lti-ags/scope/score";
+    public const string ResultScope = "https://purl.imsglobal.org/spec/lti-ags/scope/result.readonly";
     public const string ToolConfiguration = "https://purl.imsglobal.org/spec/lti-tool-configuration";
     public const string Membership = "http://purl.imsglobal.org/vocab/lis/v2/membership";
     public const string HistoryVariable = "$Context.id.history";

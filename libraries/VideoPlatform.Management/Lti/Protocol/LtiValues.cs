@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
 
 namespace VideoPlatform.Management.Lti.Protocol;
 
@@ -28,6 +29,11 @@ internal static class LtiValues
     /// <summary>Also reads a number, as which a platform can send an id.</summary>
     public static string? TextAt(this JsonElement parent, string name) =>
         parent.At(name) is { ValueKind: JsonValueKind.String or JsonValueKind.Number } value ? value.ToString() : null;
+
+    public static double? NumberAt(this JsonElement parent, string name) =>
+        double.TryParse(parent.TextAt(name), NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value)
+            ? value
+            : null;
 
     public static string[] ListAt(this JsonElement parent, string name) =>
         parent.At(name) is { ValueKind: JsonValueKind.Array } list ? [.. list.EnumerateArray().Select(each => each.ToString())]

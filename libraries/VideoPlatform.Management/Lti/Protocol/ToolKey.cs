@@ -38,6 +38,12 @@ internal sealed class ToolKey(LtiKeyStore store, IOptions<AccountOptions> option
         return Open(await store.FindAsync(ct)) ?? throw new InvalidOperationException("Accounts:Secret must be the same in every replica.");
     }
 
+    public async Task<string> PublicPemAsync(CancellationToken ct)
+    {
+        using var rsa = RSA.Create((await GetAsync(ct)).Parameters);
+        return rsa.ExportSubjectPublicKeyInfoPem();
+    }
+
     /// <summary>Encrypts the key again while <c>Accounts:Secret</c> is being replaced.</summary>
     public async Task RenewAsync(CancellationToken ct)
     {
