@@ -182,12 +182,6 @@ public sealed class Platform : IAsyncDisposable
             ? pid
             : throw new InvalidOperationException($"There is no {replica}.");
 
-    /// <summary>Reads an environment variable of one replica's process.</summary>
-    public string Environment(string replica, string name) =>
-        File.ReadAllText($"/proc/{Pid(replica)}/environ").Split('\0').First(each => each.StartsWith($"{name}=", StringComparison.Ordinal))[
-            (name.Length + 1)..
-        ];
-
     public Task StopWorkersAsync(CancellationToken ct) => Task.WhenAll(Workers.Select(worker => StopAsync(worker, ct)));
 
     public Task StopAsync(string resource, CancellationToken ct) =>

@@ -8,8 +8,6 @@ using Bench.Quality;
 Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new(StringComparer.Ordinal)
 {
     ["transcode"] = TranscodeBench.RunAsync,
-    ["ten"] = TranscodeBench.TenAsync,
-    ["shapes"] = TranscodeBench.ShapesAsync,
     ["first-frame"] = FirstFrameBench.RunAsync,
     ["opening"] = FirstFrameBench.OpeningAsync,
     ["seek"] = SeekBench.RunAsync,
@@ -24,8 +22,6 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["transcripts"] = TranscriptsBench.RunAsync,
     ["members"] = MembersBench.RunAsync,
     ["start"] = PlatformStartBench.RunAsync,
-    ["nodes"] = NodesBench.RunAsync,
-    ["commits"] = CommitsBench.RunAsync,
     ["startup"] = PlaybackStartBench.RunAsync,
     ["attack"] = AttackBench.RunAsync,
     ["idle"] = IdleBench.RunAsync,

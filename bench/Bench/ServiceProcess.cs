@@ -3,12 +3,9 @@ using Testing;
 
 namespace Bench;
 
-/// <summary>One service of the product without the platform. Measures its start.</summary>
+/// <summary>One service of the product without the platform.</summary>
 public sealed class ServiceProcess : IAsyncDisposable
 {
-    private static readonly TimeSpan _endWithin = TimeSpan.FromSeconds(30);
-
-    /// <summary>Interval between health checks, and so the maximum error of a measured start.</summary>
     private static readonly TimeSpan _lookEvery = TimeSpan.FromMilliseconds(2);
 
     private readonly Process _process;
@@ -16,9 +13,6 @@ public sealed class ServiceProcess : IAsyncDisposable
     private ServiceProcess(Process process, Uri address) => (_process, Address) = (process, address);
 
     public Uri Address { get; }
-
-    /// <summary>Time from exec to the first 200 of <c>/health</c>.</summary>
-    public TimeSpan Started { get; private set; }
 
     public static async Task<ServiceProcess> StartAsync(
         HttpClient http,
@@ -38,7 +32,6 @@ public sealed class ServiceProcess : IAsyncDisposable
             start.Environment[name] = value;
         }
 
-        var began = Stopwatch.GetTimestamp();
         ServiceProcess service = new(Process.Start(start)!, address);
         try
         {
@@ -47,36 +40,23 @@ public sealed class ServiceProcess : IAsyncDisposable
                 await Task.Delay(_lookEvery, TimeProvider.System, ct);
             }
 
-            service.Started = Stopwatch.GetElapsedTime(began);
             return service;
         }
         catch
         {
-            await service.KillAsync();
+            await service.DisposeAsync();
             throw;
         }
     }
 
-    /// <summary>Sends SIGTERM and waits for the end.</summary>
-    public async Task StopAsync(CancellationToken ct)
-    {
-        await Signals.SendAsync("TERM", _process.Id);
-        await _process.WaitForExitAsync(ct).WaitAsync(_endWithin, TimeProvider.System, ct);
-    }
-
-    /// <summary>Sends SIGKILL, so that nothing is closed or flushed.</summary>
-    public async Task KillAsync()
+    public async ValueTask DisposeAsync()
     {
         if (!_process.HasExited)
         {
             _process.Kill();
             await _process.WaitForExitAsync(CancellationToken.None);
         }
-    }
 
-    public async ValueTask DisposeAsync()
-    {
-        await KillAsync();
         _process.Dispose();
     }
 

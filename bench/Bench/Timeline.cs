@@ -40,16 +40,6 @@ public sealed record Timeline(DateTime JobMade, IReadOnlyList<TaskSpan> Runs)
         return last.Count < workers ? PartsEnd - PartsStart : PartsEnd - last.Min();
     }
 
-    /// <summary>Time in which at least one worker had no task, between the creation of the job and its end.</summary>
-    public double IdleSeconds(int workers)
-    {
-        var edges = Runs.SelectMany(run => (double[])[run.Start, run.End]).Append(0).Distinct().Order().ToList();
-        return edges
-            .Zip(edges.Skip(1))
-            .Where(span => Runs.Count(run => run.Start <= span.First && run.End >= span.Second) < workers)
-            .Sum(span => span.Second - span.First);
-    }
-
     public static async Task<Timeline> ReadAsync(string database, Guid video, CancellationToken ct)
     {
         await using var source = NpgsqlDataSource.Create(database);

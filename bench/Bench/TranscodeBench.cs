@@ -50,57 +50,6 @@ internal static class TranscodeBench
         return new Figures(products.Zip(raws, (product, raw) => product.WallSeconds / raw.Wall)).Median;
     }
 
-    /// <summary>Uploads ten equal videos together. Raw ffmpeg encodes one before and one after them, instead of all ten.</summary>
-    public static async Task<double> TenAsync(Session session, CancellationToken ct)
-    {
-        const int Videos = 10;
-        var source = await Sources.VideoAsync(session, "1920x1080", session.Quick ? 6 : 60, noise: 6, ct);
-        var platform = await session.StartAsync(new(), ct);
-        var plan = await PlanAsync(platform, (await Transcoding.RunAsync(platform, source, ct)).Video, ct);
-        var before = await RawAsync(session, plan, source, ct);
-        var runs = await Task.WhenAll(Enumerable.Range(0, Videos).Select(_ => Transcoding.RunAsync(platform, source, ct)));
-        var after = await RawAsync(session, plan, source, ct);
-        Figures ready = new(runs.Select(run => run.WallSeconds));
-        Session.Print($"seconds to READY, min / median / max: {ready.Text("0")}; raw ffmpeg {before.Wall:0.0} and {after.Wall:0.0} each");
-        Session.Print(
-            $"CPU seconds of ffmpeg for each: {runs.Max(run => run.Cpu.Children) / Videos:0.0}; raw {before.Cpu:0.0} and {after.Cpu:0.0}"
-        );
-        return ready.Max / (Videos * (before.Wall + after.Wall) / 2);
-    }
-
-    /// <summary>Measures one pair for each of several kinds of sources. The long ones have small pictures, to save time.</summary>
-    public static async Task<double> ShapesAsync(Session session, CancellationToken ct)
-    {
-        (string Size, int Seconds, string Bitrate)[] shapes =
-        [
-            ("1920x1080", 5, "12M"),
-            ("1080x1920", 30, "12M"),
-            ("3840x2160", 24, "30M"),
-            ("640x360", 600, "1M"),
-            ("320x180", 3600, "300k"),
-        ];
-        var platform = await session.StartAsync(new(), ct);
-        List<double> ratios = [];
-        foreach (var (size, seconds, bitrate) in session.Quick ? shapes[..1] : shapes)
-        {
-            var source = await Sources.VideoAsync(session, size, seconds, noise: 6, ct, bitrate);
-            if (ratios.Count == 0)
-            {
-                await Transcoding.WarmUpAsync(platform, session, ct);
-            }
-
-            var run = await Transcoding.RunAsync(platform, source, ct);
-            var raw = await RawAsync(session, await PlanAsync(platform, run.Video, ct), source, ct);
-            ratios.Add(run.WallSeconds / raw.Wall);
-            Session.Print(
-                $"  product {run.WallSeconds:0.0} s, raw ffmpeg {raw.Wall:0.0} s: {ratios[^1]:0.00}; CPU of ffmpeg {run.Cpu.Children:0.0} "
-                    + $"and {raw.Cpu:0.0} s; {run.Timeline.Runs.Count} tasks, a worker without one for {run.Timeline.IdleSeconds(2):0.0} s"
-            );
-        }
-
-        return ratios.Max();
-    }
-
     internal static async Task<MediaPlan> PlanAsync(Platform platform, Guid video, CancellationToken ct)
     {
         await using var database = NpgsqlDataSource.Create(await platform.ConnectionStringAsync("videodb", ct));
