@@ -26,6 +26,7 @@ public sealed class MinimalRunTests
         Assert.NotEmpty((await account.PlayAsync(video, Smoke.Within)).Video);
         using var nodes = await account.Http.GetAsync("/videos", Ct);
         Assert.Equal(HttpStatusCode.ServiceUnavailable, nodes.StatusCode);
+        Assert.Contains("<main", await account.Http.GetStringAsync("/", Ct), StringComparison.Ordinal);
 
         var link = run.Output.Split().Last(word => word.Contains("/login?t=", StringComparison.Ordinal));
         Assert.StartsWith($"{addresses["dashboard"]}/", link, StringComparison.Ordinal);
