@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using VideoPlatform.AppHost.Servers;
@@ -10,11 +8,6 @@ namespace VideoPlatform.AppHost.Running;
 
 internal static class RunMode
 {
-    /// <summary>The orchestrator of a killed run cleans up within 20 s.</summary>
-    private static readonly TimeSpan _cleanupTimeout = TimeSpan.FromSeconds(30);
-
-    private static readonly TimeSpan _pollInterval = TimeSpan.FromMilliseconds(200);
-
     /// <summary>Does what must precede the model, which depends on the programs and the state folder.</summary>
     public static void PrepareRun(this IDistributedApplicationBuilder builder)
     {
@@ -71,6 +64,7 @@ internal static class RunMode
                 var services = start.Services;
                 var life = services.GetRequiredService<IHostApplicationLifetime>();
                 var folder = StateFolder.Of(builder);
+                var hasRunBefore = StateFolder.WasLocked(folder);
                 var held = StateFolder.TryLock(folder)
                     ?? throw new DistributedApplicationException(
                         $"Another platform is using {folder}. Stop it, or start this one with --ephemeral."
@@ -88,7 +82,7 @@ internal static class RunMode
                     builder.KeepServerOrigin();
                 }
 
-                await WaitForPortsAsync(builder, ct);
+                await FixedPorts.RequireAsync(builder, hasRunBefore, ct);
 
                 // Not hosted services: those start only after the orchestrator has started everything, waits included.
                 IReadOnlyList<IResource> running = [.. builder.Resources.Where(Runs)];
@@ -166,45 +160,6 @@ internal static class RunMode
     /// seconds, although no resource is a container.
     /// </summary>
     private static string AbsentEngine() => Executables.Find("podman") is null ? "podman" : "docker";
-
-    /// <summary>Waits until the fixed ports are free, and reports a port that stays in use.</summary>
-    private static async Task WaitForPortsAsync(IDistributedApplicationBuilder builder, CancellationToken ct)
-    {
-        var begun = TimeProvider.System.GetTimestamp();
-        foreach (
-            var (resource, port) in builder.Resources.SelectMany(resource =>
-                resource.Annotations.OfType<EndpointAnnotation>().Select(endpoint => (resource, endpoint.Port))
-            )
-        )
-        {
-            while (builder.FixedPort(port) is { } wanted && IsTaken(wanted))
-            {
-                if (TimeProvider.System.GetElapsedTime(begun) > _cleanupTimeout)
-                {
-                    throw new DistributedApplicationException(
-                        $"Port {wanted}, which {resource.Name} needs, is in use. "
-                            + "Stop the program that listens on it, or start with --ephemeral."
-                    );
-                }
-
-                await Task.Delay(_pollInterval, TimeProvider.System, ct);
-            }
-        }
-    }
-
-    private static bool IsTaken(int port)
-    {
-        try
-        {
-            using TcpListener listener = new(IPAddress.Loopback, port);
-            listener.Start();
-            return false;
-        }
-        catch (SocketException)
-        {
-            return true;
-        }
-    }
 
     /// <summary>Nothing awaits these tasks, so a failed one ends the run.</summary>
     private static async Task StopOnFailureAsync(Task task, IHostApplicationLifetime life)

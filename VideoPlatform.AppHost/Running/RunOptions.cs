@@ -68,9 +68,7 @@ internal static class RunOptions
             ("DOTNET_ENVIRONMENT", "Development"),
             ("ASPIRE_ALLOW_UNSECURED_TRANSPORT", "true"), // all addresses are loopback addresses
             ("ASPIRE_VERSION_CHECK_DISABLED", "true"), // it searches NuGet at the start
-            ("ASPNETCORE_URLS", Loopback(18888, ephemeral)),
-            ("ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL", Loopback(18889, ephemeral)),
-            ("ASPIRE_RESOURCE_SERVICE_ENDPOINT_URL", Loopback(18890, ephemeral)),
+            .. FixedPorts.OfDashboard.Select(each => (each.Setting, Loopback(each.Port, ephemeral))),
         ];
         settings.InsertRange(
             0, // the command line takes precedence

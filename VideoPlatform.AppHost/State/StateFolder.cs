@@ -67,6 +67,8 @@ internal static class StateFolder
         return folder;
     }
 
+    public static bool WasLocked(string folder) => File.Exists(Path.Combine(folder, LockFile));
+
     /// <returns>The lock, or <see langword="null"/> if another process holds it.</returns>
     public static FileStream? TryLock(string folder)
     {
