@@ -7,6 +7,7 @@ FROM ${BASE} AS dotnet
 # ffmpeg's packages bring drivers for graphics cards, which are half of the image.
 RUN printf 'path-exclude=%s\n' '/usr/share/doc/*' '/usr/share/man/*' '/usr/share/locale/*' \
       '/usr/lib/*/dri/*' '/usr/lib/*/libgallium*' '/usr/lib/*/libLLVM*' '/usr/lib/*/libz3*' > /etc/dpkg/dpkg.cfg.d/small \
+    && echo 'path-include=/usr/share/doc/*/copyright' >> /etc/dpkg/dpkg.cfg.d/small \
     && apt-get update && apt-get upgrade -y \
     && apt-get install -y --no-install-recommends ca-certificates libssl3t64 libstdc++6 \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt /var/log/* \

@@ -15,6 +15,14 @@ value() {
   echo "${found:-${!1:-${2:-}}}"
 }
 
+# Only a release's archive has this file. It lacks settings.env, so that unpacking an upgrade keeps the operator's.
+if [[ -e release.env ]]; then
+  VERSION=$(value VERSION '' release.env) IMAGES=$(value IMAGES '' release.env)
+  export VERSION IMAGES
+  [[ $(value VERSION) == "$VERSION" ]] || fail "These scripts belong to version $VERSION. Remove VERSION from $PWD/.env."
+  [[ -e settings.env ]] || cp settings.env.example settings.env
+fi
+
 if [[ -z ${ENGINE:-} ]]; then
   docker info &> /dev/null && docker compose version &> /dev/null && ENGINE=docker || ENGINE=podman
 fi
@@ -29,6 +37,15 @@ containers_of() {
 
 # The published image of a store. Empty for a service whose image deploy/build makes.
 image_of() { sed -n "/^  $1:\$/,/^\$/ s/^    image: \([^\$].*\)/\1/p" compose.yaml; }
+
+all_services() { sed -n '/^services:$/,/^volumes:$/ s/^  \([a-z0-9-]*\):$/\1/p' compose.yaml; }
+
+# images_of SERVICE...: their images, published or not.
+images_of() {
+  local service
+  for service; do sed -n "/^  $service:\$/,/^\$/ s/^    image: //p" compose.yaml; done |
+    sed "s|.{IMAGES[^}]*}|${backup_image%/backup:*}|; s|.{VERSION[^}]*}|${backup_image##*:}|" | sort -u
+}
 
 # The variable of .env with a service's number of replicas. Fails for a service that can have only one.
 replicas_variable() { grep -oFw "$(tr a-z- A-Z_ <<< "$1")_REPLICAS" <(grep -v '^#' compose.yaml); }
@@ -61,6 +78,26 @@ is_replaced() {
   esac
 }
 
+# A .env without the setting is from a release that always ran it.
+chunk_store=$(value CHUNK_STORE true)
+[[ $chunk_store =~ ^(true|false)$ ]] || fail "CHUNK_STORE in $PWD/.env is '$chunk_store'. Write true or false."
+
+count_variable() { echo "$(tr a-z- A-Z_ <<< "$1")_COUNT"; }
+
+# is_wanted SERVICE: whether this deployment runs it.
+is_wanted() {
+  case $1 in
+    storage-* | smart-client) $chunk_store && [[ $(value "$(count_variable "$1")") != 0 ]] ;;
+    mediamtx) [[ -n $(value MEDIAMTX_HOST) ]] ;;
+    *) ! is_replaced "$1" ;;
+  esac
+}
+
+only_wanted() {
+  local service
+  for service; do ! is_wanted "$service" || echo "$service"; done
+}
+
 # Checks the stores of .env, and creates the folder for their certificate authorities, which the containers mount.
 prepare_stores() {
   (umask 022 && mkdir -p authorities)
@@ -82,8 +119,27 @@ pin_bridge() {
 }
 pin_bridge
 
-# up ARGUMENT ...: podman-compose prints its commands with the secrets in them, and an error for each container that exists.
-up() { { ./compose up -d "$@" 2>&1 > /dev/null; } | { grep -vE 'already in use|no such (volume|network)' >&2 || true; }; }
+# Waits until the gateway knows every container of a service that it sends requests to.
+await_discovery() {
+  local gateway container address deadline=$((SECONDS + 60))
+  [[ $1 != live-api ]] || sleep 2 # an older deployment's nginx ingest keeps an address for this long
+  gateway=$(containers_of gateway)
+  grep -qF "server $1:" compose.yaml && $ENGINE exec "$gateway" true 2> /dev/null || return 0
+  for container in $(containers_of "$1"); do
+    address=$($ENGINE inspect --format '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' "$container")
+    until [[ -z $address ]] || $ENGINE exec "$gateway" grep -qF "server $address:" /tmp/site.conf; do
+      ((SECONDS < deadline)) || fail "The gateway has not found $container within a minute. Look at: $PWD/compose logs gateway"
+      sleep 0.5
+    done
+  done
+}
+
+# up ARGUMENT ...: podman-compose prints its commands with the secrets in them, and an error for each container that exists. Docker
+# prints four lines for each container.
+up() {
+  { ./compose up -d "$@" 2>&1 > /dev/null; } |
+    { grep -vE 'name .* already in use|no such (volume|network)| ((Creat|Start)(ing|ed)|Recreated?|Running) *$' >&2 || true; }
+}
 
 remove() { $ENGINE stop -t 30 "$@" > /dev/null && $ENGINE rm "$@" > /dev/null; }
 
@@ -106,7 +162,7 @@ start_missing() {
 is_ready() { # SERVICE CONTAINER
   case $1 in
     migrations) [[ $(timeout 5 $ENGINE wait "$2") == 0 ]] ;;
-    gateway) is_healthy ;;
+    gateway) get "$2" /health > /dev/null ;;
     postgres | messaging | minio) $ENGINE exec "$2" true ;; # their clients retry
     mediamtx) [[ $($ENGINE inspect --format '{{.State.Running}}' "$2") == true ]] ;; # its image has no shell
     processing-worker) get "$2" /ready > /dev/null && [[ $(get "$2" /health) == *'"status":"ok"'* ]] ;; # a degraded one takes no work
@@ -115,19 +171,12 @@ is_ready() { # SERVICE CONTAINER
 }
 
 # get CONTAINER PATH: prints the service's response, and fails unless it is a 200. The images have no curl.
+# The gateway has HTTP_PORT, the others HTTP_PORTS.
 get() {
   local response
   response=$($ENGINE exec "$1" timeout 20 bash -c \
-    'exec 3<> /dev/tcp/127.0.0.1/$HTTP_PORTS && printf "GET %s HTTP/1.0\r\n\r\n" "$0" >&3 && cat <&3' "$2") &&
+    'exec 3<> /dev/tcp/127.0.0.1/$HTTP_PORTS$HTTP_PORT && printf "GET %s HTTP/1.0\r\nHost: localhost\r\n\r\n" "$0" >&3 && cat <&3' "$2") &&
     [[ $response == 'HTTP/1.1 200'* ]] && echo "$response"
-}
-
-# HTTPS_PORT can name an address, too: 192.0.2.1:443.
-is_healthy() {
-  local address
-  address=$(value HTTPS_PORT)
-  [[ $address == *:* ]] || address=localhost:$address
-  curl -skf --max-time 5 "https://$address/health" > /dev/null
 }
 
 # put NAME VALUE: into .env, which an operator may have created readable by all users
@@ -143,8 +192,12 @@ set_if_missing() { grep -q "^$1=" .env || put "$1" "$2"; }
 add_missing_settings() {
   local name default
   [[ -e .env ]] || fail "The platform was not started from this folder yet: deploy/start HOST"
-  ! grep -q ^WEB_SECRET= .env || set_if_missing REGISTRATION open # an upgrade does not change who can register
+  if grep -q ^WEB_SECRET= .env; then # an upgrade changes neither who can register nor what runs
+    set_if_missing REGISTRATION open
+    set_if_missing CHUNK_STORE true
+  fi
   while IFS='=' read -r name default; do
-    set_if_missing "$name" "${default:-$(openssl rand -hex 24)}"
+    set_if_missing "$name" "${default:-$(od -vAn -N24 -tx1 /dev/urandom | tr -d ' \n')}"
   done < <(grep '^[A-Z]' .env.example)
+  chunk_store=$(value CHUNK_STORE)
 }

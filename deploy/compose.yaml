@@ -91,7 +91,7 @@ services:
       PROCESSING_WORKER: "server processing-worker:8080 max_fails=0; "
       STREAMING_API: "server streaming-api:8080 max_fails=0; "
       LIVE_API: "server live-api:8080 max_fails=0; "
-      STORAGE_METADATA: "server storage-metadata:8080 max_fails=0; "
+      STORAGE_METADATA: "${CHUNK_STORE_UPSTREAM:-server storage-metadata:8080 max_fails=0; }"
       WEB: "server web:8080 max_fails=0; "
       MEDIAMTX: "${MEDIAMTX_UPSTREAM}"
       GATEWAY_CACHE: "segments"
@@ -235,6 +235,8 @@ services:
       dockerfile: ../../deploy/Dockerfile
       args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Storage.Metadata"]
     mem_limit: ${STORAGE_METADATA_MEMORY:-512m}
+    deploy:
+      replicas: ${STORAGE_METADATA_COUNT:-1}
     ports: ["127.0.0.1:${STORAGE_METADATA_PORT:-8090}:8080"]
     volumes: ["storage-metadata-tmp:/tmp", "./authorities:/authorities:ro"]
     environment:
@@ -256,6 +258,8 @@ services:
       dockerfile: ../../deploy/Dockerfile
       args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Storage.Node"]
     mem_limit: ${STORAGE_NODE_1_MEMORY:-512m}
+    deploy:
+      replicas: ${STORAGE_NODE_1_COUNT:-1}
     ports: ["127.0.0.1:${STORAGE_NODE_1_PORT:-8081}:8080"]
     volumes: ["storage-node-1-data:/data", "storage-node-1-tmp:/tmp"]
     environment:
@@ -274,6 +278,8 @@ services:
     <<: *service
     image: ${IMAGES:-localhost/videoplatform}/storage-node:${VERSION:-latest}
     mem_limit: ${STORAGE_NODE_2_MEMORY:-512m}
+    deploy:
+      replicas: ${STORAGE_NODE_2_COUNT:-1}
     ports: ["127.0.0.1:${STORAGE_NODE_2_PORT:-8082}:8080"]
     volumes: ["storage-node-2-data:/data", "storage-node-2-tmp:/tmp"]
     environment:
@@ -292,6 +298,8 @@ services:
     <<: *service
     image: ${IMAGES:-localhost/videoplatform}/storage-node:${VERSION:-latest}
     mem_limit: ${STORAGE_NODE_3_MEMORY:-512m}
+    deploy:
+      replicas: ${STORAGE_NODE_3_COUNT:-1}
     ports: ["127.0.0.1:${STORAGE_NODE_3_PORT:-8083}:8080"]
     volumes: ["storage-node-3-data:/data", "storage-node-3-tmp:/tmp"]
     environment:
@@ -310,6 +318,8 @@ services:
     <<: *service
     image: ${IMAGES:-localhost/videoplatform}/storage-node:${VERSION:-latest}
     mem_limit: ${STORAGE_NODE_4_MEMORY:-512m}
+    deploy:
+      replicas: ${STORAGE_NODE_4_COUNT:-1}
     ports: ["127.0.0.1:${STORAGE_NODE_4_PORT:-8085}:8080"]
     volumes: ["storage-node-4-data:/data", "storage-node-4-tmp:/tmp"]
     environment:
@@ -328,6 +338,8 @@ services:
     <<: *service
     image: ${IMAGES:-localhost/videoplatform}/storage-node:${VERSION:-latest}
     mem_limit: ${STORAGE_NODE_5_MEMORY:-512m}
+    deploy:
+      replicas: ${STORAGE_NODE_5_COUNT:-1}
     ports: ["127.0.0.1:${STORAGE_NODE_5_PORT:-8086}:8080"]
     volumes: ["storage-node-5-data:/data", "storage-node-5-tmp:/tmp"]
     environment:
@@ -350,6 +362,8 @@ services:
       dockerfile: ../../deploy/Dockerfile
       args: ["BASE=debian:13.7-slim", "RUNTIME=dotnet", "PROGRAM=Smart.Client"]
     mem_limit: ${SMART_CLIENT_MEMORY:-512m}
+    deploy:
+      replicas: ${SMART_CLIENT_COUNT:-1}
     ports: ["127.0.0.1:${SMART_CLIENT_PORT:-8888}:8080"]
     volumes: ["smart-client-tmp:/tmp"]
     environment:
@@ -385,7 +399,7 @@ services:
       ConnectionStrings__storage: "Endpoint=${STORAGE_URL:-http://minio:9000};AccessKey=${STORAGE_ACCESS_KEY};SecretKey=${STORAGE_SECRET_KEY};${STORAGE_CONNECTION}"
       STORAGE_METADATA_HTTP: "http://storage-metadata:8080"
       services__storage-metadata__http__0: "http://storage-metadata:8080"
-      ChunkStore__MetadataUrl: "http://storage-metadata"
+      ChunkStore__MetadataUrl: "${CHUNK_STORE_URL:-http://storage-metadata}"
       ChunkStore__Credential: "${WRITER_CREDENTIAL}"
       Streams__IngestUrl: "${INGEST_URL}"
       Streams__IngestPullUrl: "rtmp://ingest:1935/live"
@@ -420,7 +434,7 @@ services:
       ConnectionStrings__storage: "Endpoint=${STORAGE_URL:-http://minio:9000};AccessKey=${STORAGE_ACCESS_KEY};SecretKey=${STORAGE_SECRET_KEY};${STORAGE_CONNECTION}"
       STORAGE_METADATA_HTTP: "http://storage-metadata:8080"
       services__storage-metadata__http__0: "http://storage-metadata:8080"
-      ChunkStore__MetadataUrl: "http://storage-metadata"
+      ChunkStore__MetadataUrl: "${CHUNK_STORE_URL:-http://storage-metadata}"
       Gateway__Networks: "${GATEWAY_NETWORKS}"
 
   web:
@@ -446,6 +460,7 @@ services:
       Web__IngestUrl: "${INGEST_URL}"
       Gateway__Networks: "${GATEWAY_NETWORKS}"
       Oidc__ClientSecret: "${OIDC_CLIENT_SECRET}"
+      Web__HasChunkStore: "${CHUNK_STORE:-true}"
 
 volumes:
   postgres-data:

@@ -10,7 +10,7 @@ permissions:
 
 jobs:
   release:
-    runs-on: ubuntu-24.04 # has Docker, Helm and gh
+    runs-on: ubuntu-24.04 # has Docker, Helm, jq, zstd and gh
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
@@ -28,10 +28,11 @@ jobs:
           GH_TOKEN: ${{ github.token }}
       - name: Build, and push the images
         run: IMAGES="ghcr.io/${GITHUB_REPOSITORY,,}" scripts/release "$GITHUB_REF_NAME" --push
-      - name: Publish the packages and the chart
+      - name: Publish the release's files
         run: |
           [[ $GITHUB_REF_NAME == *-* ]] && prerelease=true || prerelease=false
+          files=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME
           gh release create "$GITHUB_REF_NAME" "artifacts/releases/${GITHUB_REF_NAME#v}"/* --verify-tag --prerelease="$prerelease" \
-            --notes "[Changelog]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/CHANGELOG.md)"
+            --notes "[Install]($files/docs/administering/deploy.md), [upgrade]($files/docs/administering/upgrade.md), [changelog]($files/CHANGELOG.md)"
         env:
           GH_TOKEN: ${{ github.token }}

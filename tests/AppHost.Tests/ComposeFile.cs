@@ -43,7 +43,7 @@ internal sealed partial class ComposeFile(JsonNode manifest)
         ],
         ["live-api"] = ["Push__RtmpsUrl: \"${RTMPS_URL}\""],
         ["ingest"] = ["Rtmps__CertificateFile: \"${RTMPS_CERTIFICATE}\"", "Rtmps__KeyFile: \"/certificates/tls.key\""],
-        ["web"] = ["Oidc__ClientSecret: \"${OIDC_CLIENT_SECRET}\""],
+        ["web"] = ["Oidc__ClientSecret: \"${OIDC_CLIENT_SECRET}\"", "Web__HasChunkStore: \"${CHUNK_STORE:-true}\""],
     };
 
     /// <summary>The manifest has MediaMTX, but it runs only if .env has MEDIAMTX_HOST. deploy/compose then sets these.</summary>
@@ -130,10 +130,10 @@ internal sealed partial class ComposeFile(JsonNode manifest)
                 Line("deploy:");
                 Line("  replicas: ${MEDIAMTX_COUNT:-0}");
             }
-            else if (resource["build"] is null)
+            else if (resource["build"] is null || name.Split('-') is ["storage", ..] or ["smart", "client"])
             {
                 Line("deploy:");
-                Line($"  replicas: ${{{Variable(name)}_COUNT:-1}}"); // deploy/compose sets 0 if .env names another server
+                Line($"  replicas: ${{{Variable(name)}_COUNT:-1}}"); // deploy/compose sets 0 if .env replaces it or switches it off
             }
 
             AddList("ports", ports);
@@ -173,7 +173,9 @@ internal sealed partial class ComposeFile(JsonNode manifest)
             HTTPS_PORT=443
             HTTP_PORT=80
             # With one worker of one slot, no video is processed during a live stream.
-            PROCESSING_WORKER_REPLICAS=2
+            PROCESSING_WORKER_REPLICAS=1
+            # true adds the V-Stack chunk store: seven more containers.
+            CHUNK_STORE=false
 
             """
         );
@@ -293,15 +295,19 @@ internal sealed partial class ComposeFile(JsonNode manifest)
     }
 
     /// <summary>
-    /// Lets .env name other servers. In a connection string, the last value of a key counts. podman-compose 1.0 has no nested defaults,
-    /// and prints all secrets if it merges files.
+    /// Lets .env name other servers, or no chunk store. In a connection string, the last value of a key counts. podman-compose 1.0 has no
+    /// nested defaults, and prints all secrets if it merges files.
     /// </summary>
     private static string Replaceable(string variable, string value) =>
-        variable == "ConnectionStrings__storage"
-            ? $"{value};${{STORAGE_CONNECTION}}"
-            : value
+        variable switch
+        {
+            "ConnectionStrings__storage" => $"{value};${{STORAGE_CONNECTION}}",
+            "ChunkStore__MetadataUrl" => $"${{CHUNK_STORE_URL:-{value}}}",
+            "STORAGE_METADATA" => $"${{CHUNK_STORE_UPSTREAM:-{value}}}",
+            _ => value
                 .Replace("Host=postgres;Port=5432", "${POSTGRES_SERVER:-Host=postgres;Port=5432}", StringComparison.Ordinal)
-                .Replace("${POSTGRES_PASSWORD};", "${POSTGRES_PASSWORD};${POSTGRES_ACCOUNT};", StringComparison.Ordinal);
+                .Replace("${POSTGRES_PASSWORD};", "${POSTGRES_PASSWORD};${POSTGRES_ACCOUNT};", StringComparison.Ordinal),
+        };
 
     /// <summary>Replaces references to other resources, such as <c>{postgres.bindings.tcp.port}</c>.</summary>
     private string Resolve(string text) => Reference().Replace(text, match => Resolve(match.Groups[1].Value.Split('.')));

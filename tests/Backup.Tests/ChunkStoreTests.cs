@@ -20,6 +20,8 @@ public sealed class ChunkStoreTests(Servers servers)
             var (exitCode, output) = await without.RunAsync("restore", source.Folder("backup"));
             Assert.Equal(1, exitCode);
             Assert.Contains("no healthy storage node", output, StringComparison.Ordinal);
+            Assert.Contains("CHUNK_STORE=true", output, StringComparison.Ordinal);
+            Assert.DoesNotContain("restored beside", output, StringComparison.Ordinal);
         }
 
         await using var target = await TestPlatform.StartAsync(servers, nodes: 4);

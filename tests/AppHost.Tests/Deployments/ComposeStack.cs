@@ -38,6 +38,8 @@ public sealed partial class ComposeStack : IAsyncLifetime
                 $"COMPOSE_PROJECT_NAME=test{Random.Shared.Next()}",
                 "VERSION=test",
                 "REGISTRATION=open",
+                "CHUNK_STORE=true",
+                "PROCESSING_WORKER_REPLICAS=2",
                 .. _ports.Select(port =>
                     $"{port.Key}={(port.Key is "HTTPS_PORT" or "HTTP_PORT" or "INGEST_PORT" ? "127.0.0.1:" : "")}{port.Value}"
                 ),

@@ -17,13 +17,13 @@ public sealed class DeployScriptTests
     [InlineData("MESSAGING_CONNECTION=amqps://mq", "./preflight | grep ^ConnectionStrings", "ConnectionStrings__messaging=amqps://mq")]
     [InlineData("", "echo AWS_PROFILE=p >> settings.env; ./backup . | grep -o -e '--env AWS_PROFILE'", "--env AWS_PROFILE")]
     [InlineData($"{Postgres}\nPOSTGRES_SERVER=Host=db;Password=p", "./compose up |& grep -o 'takes two lines'", "takes two lines")]
-    [InlineData("WEB_SECRET=s", ". ./common.sh; openssl() { :; }; add_missing_settings; value REGISTRATION", "open")]
-    [InlineData("", ". ./common.sh; openssl() { :; }; add_missing_settings; value REGISTRATION", "invite")]
+    [InlineData("WEB_SECRET=s", ". ./common.sh; add_missing_settings; value REGISTRATION", "open")]
+    [InlineData("", ". ./common.sh; add_missing_settings; value REGISTRATION", "invite")]
     public async Task The_scripts_follow_the_env_file(string variables, string command, string expected)
     {
         var folder = Directory.CreateTempSubdirectory("deploy scripts-");
         var script = $$"""
-            cp -P "$0"/{backup,restore,preflight,compose,common.sh,settings.env,.env.example} .
+            cp -P "$0"/{backup,restore,preflight,compose,compose.yaml,common.sh,images.sh,settings.env,.env.example} .
             echo "$1" > .env
             printf '%s\n' '#!/bin/sh' 'echo "$*"; env; [ "$1" != network ]' > docker
             chmod +x docker
@@ -54,7 +54,7 @@ public sealed class DeployScriptTests
             exit 0
             """;
         const string Script = """
-            cp -P "$0"/{replace,compose,compose.yaml,common.sh,.env.example} .
+            cp -P "$0"/{replace,compose,compose.yaml,common.sh,images.sh,.env.example} .
             cp .env.example .env
             echo "$1" > docker
             chmod +x docker

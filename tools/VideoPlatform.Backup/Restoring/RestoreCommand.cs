@@ -21,7 +21,7 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
         await CheckAsync(manifest, line.Has("--replace"), ct);
         if (line.Has("--dry-run"))
         {
-            await output.WriteLineAsync("It can be restored. Nothing was changed. scripts/verify PLACE reads all of its files.");
+            await output.WriteLineAsync("It can be restored. Nothing was changed. The command verify reads all of its files.");
             return 0;
         }
 
@@ -68,7 +68,11 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
 
         if (manifest.Chunks > 0 && (await stores.Nodes.ListAsync(healthy: true, ct)).Count == 0)
         {
-            throw new CommandException("The backup has chunks, but this platform has no healthy storage node. Start the nodes first.");
+            throw new CommandException(
+                "The backup needs the chunk store, but this platform has no healthy storage node. Nothing was changed. Start the nodes "
+                    + "first. With Compose, set CHUNK_STORE=true in deploy/.env and run deploy/replace all; with Helm, set "
+                    + "chunkStore.enabled; with ./run, omit --minimal."
+            );
         }
 
         if (manifest.AccountSecret is { } mark && stores.AccountSecretMark is { } own && own != mark)
