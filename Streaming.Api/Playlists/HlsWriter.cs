@@ -23,6 +23,10 @@ public static class HlsWriter
     private const string SdhCharacteristics =
         "public.accessibility.transcribes-spoken-dialog,public.accessibility.describes-music-and-sound";
 
+    /// <summary>Declared for every broadcast: captions can begin at any time, and players read the multivariant playlist once.</summary>
+    private const string LiveCaptions =
+        "#EXT-X-MEDIA:TYPE=CLOSED-CAPTIONS,GROUP-ID=\"cc\",NAME=\"Captions\",LANGUAGE=\"und\",AUTOSELECT=YES,INSTREAM-ID=\"CC1\"\n";
+
     /// <summary>Players start with the first variant. The best one up to this size starts quickly on an ordinary connection.</summary>
     private const int FirstVariantShortSide = 720;
 
@@ -57,6 +61,12 @@ public static class HlsWriter
             return audio is [var only, ..] ? $"{text}{Variant(only, [])}{group}\nmanifest/{presentation.Prefix}{only.Name}{query}\n" : null;
         }
 
+        if (presentation.Kind == PresentationKind.Live)
+        {
+            text.Append(LiveCaptions);
+            group += ",CLOSED-CAPTIONS=\"cc\"";
+        }
+
         var first = video.Find(track => track.Name == presentation.FirstVariant)
             ?? video.Find(track => Math.Min(track.Video!.Width, track.Video.Height) <= FirstVariantShortSide)
             ?? video.MinBy(track => track.Video!.Height);
@@ -64,7 +74,7 @@ public static class HlsWriter
         {
             text.Append(Variant(track, audio)).Append(track.Video?.FrameRate is { } rate ? $",FRAME-RATE={rate:0.000}" : "").Append(group);
             // Players would offer the captions within the frames beside the track that was made of them.
-            text.Append(presentation.Kind == PresentationKind.Live || hasSubtitles ? ",CLOSED-CAPTIONS=NONE" : "");
+            text.Append(hasSubtitles ? ",CLOSED-CAPTIONS=NONE" : "");
             text.Append($"\nmanifest/{presentation.Prefix}{track.Name}{query}\n");
         }
 

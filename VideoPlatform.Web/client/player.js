@@ -16,6 +16,7 @@ import { isEarly, seekable } from './player/early.ts';
 import { failures } from './player/failures.js';
 import { keys } from './player/keys.js';
 import { latency } from './player/latency.ts';
+import { liveCaptions } from './player/live-captions.ts';
 import { menus } from './player/menus.ts';
 import { moments } from './player/moments.ts';
 import { nativeCaptions } from './player/native.ts';
@@ -54,6 +55,7 @@ function prepare(player) {
   captions(player, video);
   nativeCaptions(player, video);
   audioDescription(player, video, reload);
+  liveCaptions(video);
   if (!isLive) speed(player, video);
   seekable(video);
   latency(player, video);

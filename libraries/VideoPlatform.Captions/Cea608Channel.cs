@@ -11,6 +11,9 @@ internal sealed class Cea608Channel
     /// <summary>Milliseconds for a caption that a burst of data shows and removes at one time.</summary>
     private const int BurstLength = 2000;
 
+    /// <summary>Milliseconds for which text stays after its last change. OBS erases a caption only by sending the next.</summary>
+    private const int MaxLength = 30_000;
+
     private const string NotAscii = "*\\^_`{|}~\u007F";
     private const string Instead = "áéíóúç÷Ññ█";
     private const string Special = "®°½¿™¢£♪à èâêîôû";
@@ -27,6 +30,7 @@ internal sealed class Cea608Channel
     private bool _isItalic;
     private bool _hasLineEnded;
     private int _shownSince;
+    private int _writtenAt;
     private int _bytes;
 
     private enum Mode
@@ -147,6 +151,7 @@ internal sealed class Cea608Channel
             Erase(time);
         }
 
+        _writtenAt = _mode == Mode.PopOn ? _writtenAt : time;
         Written[Cursor] = (letter, _isItalic);
         _column = Math.Min(Columns - 1, _column + 1);
     }
@@ -166,7 +171,8 @@ internal sealed class Cea608Channel
 
         if (!text.IsEmpty)
         {
-            _cues.Add(text.Complete(new(_shownSince, time > _shownSince ? time : time + BurstLength, "")));
+            var end = time > _shownSince ? Math.Min(time, Math.Max(_shownSince, _writtenAt) + MaxLength) : time + BurstLength;
+            _cues.Add(text.Complete(new(_shownSince, end, "")));
             _bytes += WebVtt.BytesPerCue + _cues[^1].Text.Length;
         }
 

@@ -148,8 +148,16 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         return copied is null ? plan : copying with { Copied = copied };
     }
 
-    private static async Task<PictureSamples?> SampleAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct) =>
-        probe.Video is null ? null : await PictureSamples.ReadAsync(prober, path, probe, ct);
+    private static async Task<PictureSamples?> SampleAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct)
+    {
+        var samples = probe.Video is null ? null : await PictureSamples.ReadAsync(prober, path, probe, ct);
+        return samples is { HasCaptions: false } && probe.Video?.CodecName is "h264" or "hevc"
+            ? samples with
+            {
+                HasCaptions = await CaptionScan.FindsAnyAsync(path, ct),
+            }
+            : samples;
+    }
 
     /// <param name="isWhole">Whether the file is as long as its header declares. A duration beyond its content is then merely wrong, as
     /// after an interrupted recording.</param>

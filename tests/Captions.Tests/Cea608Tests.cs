@@ -50,6 +50,15 @@ public sealed class Cea608Tests
     }
 
     [Fact]
+    public void A_caption_that_is_not_erased_ends_after_half_a_minute()
+    {
+        Cea608Reader reader = new();
+        reader.Add(1000, Encode(0, "#1420|break|#142F"));
+        reader.Add(900_000, Encode(0, "#1420|back|#142F"));
+        Assert.Equal(new Cue(1000, 31_000, "break"), reader.Complete()[0][0]);
+    }
+
+    [Fact]
     public void Any_bytes_give_valid_cues()
     {
         Cea608Reader reader = new();

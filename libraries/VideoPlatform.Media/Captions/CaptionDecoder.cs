@@ -2,6 +2,7 @@ using System.Text;
 using Lifecycle.Contracts.Captions;
 using VideoPlatform.Captions;
 using VideoPlatform.Media.Ffmpeg;
+using VideoPlatform.Media.Planning;
 
 namespace VideoPlatform.Media.Captions;
 
@@ -41,6 +42,7 @@ internal sealed class CaptionDecoder(FfmpegRunner ffmpeg, MediaSettings settings
     )
     {
         var origin = Cue.MillisecondsOf(subtitles.OriginSeconds);
+        var keepsGaps = subtitles.Demuxer == "mpegts" && (await TransportStreamScan.ReadAsync(path, ct)).HasLongGap;
         if (track.Codec == EmbeddedTrack.Cea608)
         {
             Cea608Reader reader = new();
@@ -74,7 +76,7 @@ internal sealed class CaptionDecoder(FfmpegRunner ffmpeg, MediaSettings settings
 
         Task ReadPacketsAsync(PacketDump.Handler handle)
         {
-            var command = FfmpegCommand.Of(settings, PacketDump.ArgumentsOf(path, subtitles, track), workDir, path);
+            var command = FfmpegCommand.Of(settings, PacketDump.ArgumentsOf(path, subtitles, track, keepsGaps), workDir, path);
             var limit = command.TotalTimeout + (2 * length);
             return ffmpeg.RunAsync(
                 command with

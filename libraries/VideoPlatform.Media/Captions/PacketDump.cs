@@ -19,11 +19,12 @@ internal sealed class PacketDump(PacketDump.Handler handle)
     /// <summary>Gets a packet with its times in milliseconds.</summary>
     public delegate void Handler(int start, int duration, byte[] data);
 
-    public static string[] ArgumentsOf(string path, EmbeddedSubtitles subtitles, EmbeddedTrack track)
+    /// <param name="keepsGaps">Whether a jump in a broadcast's times is a pause of the track, and no change of its clock.</param>
+    public static string[] ArgumentsOf(string path, EmbeddedSubtitles subtitles, EmbeddedTrack track, bool keepsGaps)
     {
         string[] input = track.Stream is { } stream
             ? ["-select_streams", $"{stream}", .. FfmpegArguments.Input(subtitles.Demuxer), FfmpegArguments.FileUrl(path)]
-            : ["-select_streams", "s", "-max_alloc", $"{MaxAllocationBytes}", "-f", "lavfi", GraphOf(path, subtitles)];
+            : ["-select_streams", "s", "-max_alloc", $"{MaxAllocationBytes}", "-f", "lavfi", GraphOf(path, subtitles, keepsGaps)];
         return ["-v", "error", "-show_entries", "packet=pts_time,duration_time,data", "-show_data", .. input];
     }
 
@@ -51,10 +52,10 @@ internal sealed class PacketDump(PacketDump.Handler handle)
     }
 
     /// <summary>Closed captions are part of the video's frames, and only a filter graph gives them as packets.</summary>
-    private static string GraphOf(string path, EmbeddedSubtitles subtitles)
+    private static string GraphOf(string path, EmbeddedSubtitles subtitles, bool keepsGaps)
     {
         // A broadcast's clock can restart. ffmpeg has closed such jumps in the video too.
-        var jumps = subtitles.Demuxer is "mpegts" or "mpeg" ? ":discontinuity=10" : "";
+        var jumps = !keepsGaps && subtitles.Demuxer is "mpegts" or "mpeg" ? ":discontinuity=10" : "";
         var policy = string.Join(':', FfmpegArguments.Input(subtitles.Demuxer).Chunk(2).Select(option => $"{option[0][1..]}={option[1]}"));
         return $"movie={Escape(Escape(FfmpegArguments.FileUrl(path)))}:f={subtitles.Demuxer}:format_opts={Escape(Escape(policy))}"
             + $":si={subtitles.VideoStream}{jumps}:dec_threads=2,crop=2:2:0:0[out0+subcc]";

@@ -17,6 +17,8 @@ internal sealed class EncoderQueue(TimeProvider time)
     /// <summary>Shared by generations that can use one probe. <see langword="null"/> if the codecs are unknown.</summary>
     public TrackStart? Parameters { get; init; }
 
+    public CaptionQueue? Captions { get; init; }
+
     public PassthroughGuard Guard { get; } = new();
 
     /// <summary>The length of the connection's earlier generations.</summary>

@@ -31,7 +31,12 @@ internal sealed class GenerationQueue(TimeProvider time)
     public EncoderQueue Begin(TrackStart? parameters)
     {
         _filled?.Complete();
-        EncoderQueue queue = new(time) { Parameters = parameters, StartSeconds = Seconds };
+        EncoderQueue queue = new(time)
+        {
+            Parameters = parameters,
+            StartSeconds = Seconds,
+            Captions = CaptionQueue.For(parameters?.Picture),
+        };
         (_filled, _earlierSeconds, WantsNext) = (queue, queue.StartSeconds, false);
         _channel.Writer.TryWrite(queue);
         return queue;

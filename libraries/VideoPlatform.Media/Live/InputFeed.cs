@@ -162,7 +162,9 @@ internal sealed class InputFeed(string url, GenerationQueue generations)
 
         ref var last = ref _last[frame.IsPicture ? 0 : 1];
         last = Math.Max(last + 1, frame.Decode - _shownFrom);
-        _shown!.Write(frame.IsPicture, last, Math.Max(last, frame.Presentation - _shownFrom), frame.IsKey, frame.Data);
+        var presentation = Math.Max(last, frame.Presentation - _shownFrom);
+        _queue.Captions?.Add(frame, presentation);
+        _shown!.Write(frame.IsPicture, last, presentation, frame.IsKey, frame.Data);
     }
 
     private void ChooseGeneration(TrackFrame frame)

@@ -67,7 +67,7 @@ internal static class LiveArguments
     /// <summary>True for SRT, which carries a transport stream. RTMP carries FLV tags.</summary>
     public static bool IsTransportStream(string url) => url.StartsWith("srt:", StringComparison.OrdinalIgnoreCase);
 
-    public static IReadOnlyList<string> Encoder(LivePlan plan, IEnumerable<string> input, string output) =>
+    public static IReadOnlyList<string> Encoder(LivePlan plan, IEnumerable<string> input, string output, bool dropsCaptions = false) =>
         [
             .. input,
             .. plan.HasAudio ? [] : _silence,
@@ -75,6 +75,7 @@ internal static class LiveArguments
             Filters(plan),
             .. _audio, // first, or its one thread would apply to the video too
             .. plan.Renditions.SelectMany((rendition, i) => Rendition(plan, rendition, i)),
+            .. dropsCaptions && plan.Renditions.Any(each => !each.IsCopied) ? (string[])["-a53cc", "0"] : [],
             .. (plan.HasAudio ? "-map [a]" : "-map 1:a:0 -shortest").Split(' '),
             .. $"-map_metadata -1 -video_track_timescale {VideoPlan.Timescale}".Split(' '),
             .. FfmpegArguments.BitExact,

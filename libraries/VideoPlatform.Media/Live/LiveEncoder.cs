@@ -17,9 +17,10 @@ internal sealed class LiveEncoder(FfmpegRunner ffmpeg, LivePlan plan, string wor
         try
         {
             await ColourFilters.PrepareAsync(plan.Picture, workDir, ct);
+            var source = LiveArguments.Input("pipe:0", "pipe", plan.InputFormat, plan.Threads);
             FfmpegPipeCommand command = new()
             {
-                Arguments = LiveArguments.Encoder(plan, LiveArguments.Input("pipe:0", "pipe", plan.InputFormat, plan.Threads), "pipe:1"),
+                Arguments = LiveArguments.Encoder(plan, source, "pipe:1", dropsCaptions: input.Captions is not null),
                 WorkDir = workDir,
                 AtMost = atMost,
             };
@@ -28,7 +29,7 @@ internal sealed class LiveEncoder(FfmpegRunner ffmpeg, LivePlan plan, string wor
             var feeding = FeedAsync(input, process.Input, stop.Token);
             try
             {
-                await foreach (var set in SegmentCutter.CutAsync(process.Output, plan, originMilliseconds, ct))
+                await foreach (var set in SegmentCutter.CutAsync(process.Output, plan, input.Captions, originMilliseconds, ct))
                 {
                     await sets.WriteAsync(set, ct);
                     input.EncodedSeconds += set[0].Seconds;

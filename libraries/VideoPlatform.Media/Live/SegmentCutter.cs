@@ -63,6 +63,7 @@ internal sealed class SegmentCutter(IReadOnlyList<TrackCutter> tracks, bool cuts
     public static async IAsyncEnumerable<CutSegment[]> CutAsync(
         Stream encoded,
         LivePlan plan,
+        CaptionQueue? captions,
         long originMilliseconds,
         [EnumeratorCancellation] CancellationToken ct
     )
@@ -87,9 +88,26 @@ internal sealed class SegmentCutter(IReadOnlyList<TrackCutter> tracks, bool cuts
             var samples = await reader.ReadFragmentAsync(ct);
             hasEnded = samples is null;
             tracks.Find(track => track.Init.TrackId == reader.TrackId)?.Add(samples ?? []);
+            cutter.Distribute(captions, plan.PassesThrough);
             while (cutter.Take(hasEnded) is { } set)
             {
                 yield return set;
+            }
+        }
+    }
+
+    private void Distribute(CaptionQueue? queue, bool passesThrough)
+    {
+        if (queue is null || _frames.Count == 0)
+        {
+            return;
+        }
+
+        foreach (var captions in queue.Take(_zero is null ? _frames[0].Presentation : _first, passesThrough))
+        {
+            foreach (var track in tracks.Where(track => track.IsVideo))
+            {
+                track.Captions.Add(captions);
             }
         }
     }

@@ -20,6 +20,8 @@ internal sealed class TrackCutter(TrackInit init, bool isCopied, long originMill
 
     public bool IsVideo { get; } = !init.Codecs.StartsWith("mp4a", StringComparison.Ordinal);
 
+    public CaptionInserter Captions { get; } = new(isCopied);
+
     /// <summary>In decode order.</summary>
     public List<Sample> Waiting { get; } = [];
 
@@ -64,6 +66,7 @@ internal sealed class TrackCutter(TrackInit init, bool isCopied, long originMill
     /// <param name="zeroTicks">The time at which the generation's first frame is decoded.</param>
     public CutSegment Cut(int count, long zeroTicks)
     {
+        Captions.Insert(Waiting, count);
         var zero = zeroTicks * init.Timescale / VideoPlan.Timescale;
         var origin = originMilliseconds * init.Timescale / 1000; // whole in the encoder's timescales, 90000 and 48000
         var placed = Waiting.ConvertAll(sample => sample with { Presentation = origin + sample.Presentation - zero });

@@ -32,7 +32,7 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
 
     public bool ChangesAspect { get; private init; }
 
-    public bool HasCaptions { get; private init; }
+    public bool HasCaptions { get; init; }
 
     /// <summary>The different display matrices that frames carry, as ffprobe prints them.</summary>
     public IReadOnlyList<string> Matrices { get; private init; } = [];

@@ -10,8 +10,10 @@ internal sealed class Obs : IAsyncDisposable
     private readonly Process _process;
     private readonly Task<string[]> _output;
 
-    public Obs(string pushUrl, string clip, int keyFrameSeconds)
+    /// <param name="script">In Lua.</param>
+    public Obs(string pushUrl, string clip, int keyFrameSeconds, string script = "")
     {
+        Write("script.lua", script);
         Write(
             "global.ini",
             """
@@ -54,7 +56,8 @@ internal sealed class Obs : IAsyncDisposable
             $$"""
             {"name": "Test", "current_scene": "Scene", "current_program_scene": "Scene", "sources": [
               {"id": "ffmpeg_source", "name": "Clip", "settings": {"local_file": {{JsonSerializer.Serialize(clip)}}, "looping": true} },
-              {"id": "scene", "name": "Scene", "settings": {"items": [{"name": "Clip", "visible": true}]} }]}
+              {"id": "scene", "name": "Scene", "settings": {"items": [{"name": "Clip", "visible": true}]} }],
+             "modules": {"scripts-tool": [{"path": "{{_home.FullName}}/obs-studio/script.lua", "settings": {} }]} }
             """
         );
         _process = Process.Start(

@@ -112,7 +112,7 @@ internal sealed class Viewer(Platform platform, TestStream stream) : IAsyncDispo
         HlsRules.Check(stream.Manifest.ToString(), text);
         foreach (var line in text.Split('\n', StringSplitOptions.RemoveEmptyEntries))
         {
-            if (line.StartsWith("#EXT-X-MEDIA:", StringComparison.Ordinal) || !line.StartsWith('#'))
+            if (line.StartsWith("#EXT-X-MEDIA:TYPE=AUDIO", StringComparison.Ordinal) || !line.StartsWith('#'))
             {
                 _tracks.Add((line.StartsWith('#') ? line.Split("URI=\"")[1].Split('"')[0] : line).Split('/')[^1], []);
             }

@@ -27,7 +27,10 @@ public sealed class HlsVideo
         var lines = await HlsTrack.LinesAsync(manifest, isOfRelease);
         for (var i = 0; i < lines.Length; i++)
         {
-            if (lines[i].StartsWith("#EXT-X-MEDIA:", StringComparison.Ordinal))
+            if (
+                lines[i].StartsWith("#EXT-X-MEDIA:", StringComparison.Ordinal)
+                && HlsTrack.AttributesOf(lines[i])["TYPE"] != "CLOSED-CAPTIONS"
+            )
             {
                 var attributes = HlsTrack.AttributesOf(lines[i]);
                 tracks.Add(await HlsTrack.OpenAsync(new(manifest, attributes["URI"]), attributes, isOfRelease));

@@ -89,7 +89,7 @@ internal sealed class PictureCoding(bool isHevc, byte[] parameters, int lengthBy
         {
             packed.Write(isKey ? _parameters : []);
             packed.Write(picture);
-            return packed.ToArray();
+            return CaptionUnits.MoveBeforeSlices(packed.ToArray(), isHevc);
         }
 
         // OBS and others repeat the parameter sets in each key frame. Video that has a set twice cannot be passed through.
@@ -110,7 +110,7 @@ internal sealed class PictureCoding(bool isHevc, byte[] parameters, int lengthBy
             }
         }
 
-        return packed.ToArray();
+        return CaptionUnits.MoveBeforeSlices(packed.ToArray(), isHevc);
     }
 
     /// <returns>One bit, at the number of the unit's type.</returns>
