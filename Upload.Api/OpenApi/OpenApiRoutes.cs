@@ -31,6 +31,7 @@ internal static class OpenApiRoutes
                     .DisableAgent()
                     .DisableMcp()
                     .HideDeveloperTools()
+                    .AddHeadContent(ReferenceHead.Html)
                     .AddDocument("platform", "VideoPlatform", "/openapi.json")
             )
             .AllowAnonymous();

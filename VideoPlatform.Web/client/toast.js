@@ -9,7 +9,7 @@ const region = () => document.querySelector('dialog[open]') ?? document.querySel
  */
 export function toast(text, isError = false, undo = undefined) {
   const element = Object.assign(document.createElement('p'), { className: `toast${isError ? ' bad' : ''}`, textContent: text });
-  if (isError) element.role = 'alert';
+  if (isError || region().matches('dialog')) element.role = 'alert'; // a dialog is no live region
   if (undo || isError) {
     const button = Object.assign(document.createElement('button'), { type: 'button', textContent: undo ? t('Undo') : t('Close') });
     button.onclick = () => {

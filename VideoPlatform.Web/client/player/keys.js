@@ -1,3 +1,4 @@
+import { shownIn } from '../captions/shown.ts';
 import { keep, keptAt } from '../kept.js';
 
 const rates = [0.5, 0.75, 1, 1.25, 1.5, 2];
@@ -45,7 +46,11 @@ export function keys(player, video, hint, toggleStatistics, openCaptionStyle) {
       hint(video.muted ? 'muted' : 'volume', video.muted ? '' : `${Math.round(video.volume * 100)} %`);
     },
     f: () => ask(document.fullscreenElement ? 'exitfullscreen' : 'enterfullscreen'),
-    c: () => (player.mediaStore.getState().mediaSubtitlesList?.length ? ask('togglesubtitles') : hint('nocaptions')),
+    c: () => {
+      if (!player.mediaStore.getState().mediaSubtitlesList?.length) return hint('nocaptions');
+      ask('togglesubtitles');
+      hint(shownIn(video) ? 'captionson' : 'captionsoff');
+    },
     s: openCaptionStyle,
     p: () => ask(document.pictureInPictureElement ? 'exitpip' : 'enterpip'),
     i: toggleStatistics,

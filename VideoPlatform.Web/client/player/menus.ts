@@ -1,7 +1,27 @@
-/** Lets player.css lay out a menu's items in rows. media-chrome has a variable for their direction, but none for wrapping. */
+// Adapts media-chrome's menus to small players, screen readers and the keyboard.
+import { t } from '../texts.js';
+
 export function menus(player: HTMLElement): void {
-  for (const menu of player.querySelectorAll('media-settings-menu, [slot=submenu]')) {
+  const settings = player.querySelector('media-settings-menu') as HTMLElement;
+  const submenus = [...settings.querySelectorAll('[slot=submenu]')];
+  for (const menu of [settings, ...submenus]) {
+    // For player.css: media-chrome has a variable for the items' direction, but none for wrapping.
     const textContent = 'slot:not([name]) { flex-wrap: var(--menu-wrap, nowrap); }';
     menu.shadowRoot?.append(Object.assign(document.createElement('style'), { textContent }));
   }
+  for (const menu of submenus) name(menu);
+  settings.shadowRoot?.querySelector('button')?.style.setProperty('display', 'none'); // only its slot is hidden
+  player.querySelector('media-settings-menu-button')?.setAttribute('aria-expanded', 'false');
+
+  // The arrow keys would also stop at the items that player.css hides.
+  Object.defineProperty(settings, 'items', { get: () => [...settings.children].filter(item => getComputedStyle(item).display !== 'none') });
+}
+
+/** A submenu has no name. Its first line is a button, which a menu must not contain, with an English label. */
+function name(menu: Element): void {
+  const title = menu.querySelector('[slot=title]')?.textContent ?? '';
+  menu.setAttribute('aria-label', title);
+  const back = menu.shadowRoot?.querySelector('button');
+  back?.setAttribute('role', 'menuitem');
+  back?.setAttribute('aria-label', t('{0}: back to the settings', title));
 }

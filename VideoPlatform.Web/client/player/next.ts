@@ -1,10 +1,18 @@
-const countdownSeconds = 8;
+import { keep, keptAt } from '../kept.js';
 
-/** Goes on with a playlist's next video after a countdown, unless the viewer cancels it or plays this one again. */
+const countdownSeconds = 8;
+const storageKey = 'player-autoplay';
+
+/** Goes on with a playlist's next video after a countdown, unless the viewer has turned that off, cancels it or plays this one again. */
 export function next(player: HTMLElement, video: HTMLVideoElement): void {
   const box = player.querySelector<HTMLElement>('.up-next');
   if (!box) return;
   let timer: number | undefined;
+
+  const autoplay = player.querySelector('[value=autoplay]') as HTMLElement & { checked: boolean };
+  autoplay.checked = keptAt(storageKey) !== false;
+  // The menu sends no event when an item is unchecked.
+  new MutationObserver(() => keep(storageKey, autoplay.checked)).observe(autoplay, { attributeFilter: ['aria-checked'] });
 
   const count = (seconds: number) => {
     box.querySelector('[data-countdown]')?.replaceChildren(`(${seconds})`);
@@ -13,6 +21,7 @@ export function next(player: HTMLElement, video: HTMLVideoElement): void {
   };
   const cancel = () => {
     clearTimeout(timer);
+    box.querySelector('[data-countdown]')?.replaceChildren();
     if (box.contains(document.activeElement)) player.focus();
     box.hidden = true;
   };
@@ -21,7 +30,7 @@ export function next(player: HTMLElement, video: HTMLVideoElement): void {
     cancel();
     box.hidden = false;
     if (player.contains(document.activeElement)) box.querySelector('a')?.focus();
-    count(countdownSeconds);
+    if (autoplay.checked) count(countdownSeconds);
   });
   video.addEventListener('seeking', cancel);
   video.addEventListener('play', cancel);

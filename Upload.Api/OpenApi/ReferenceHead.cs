@@ -1,0 +1,23 @@
+namespace Upload.Api.OpenApi;
+
+/// <summary>Corrects what axe finds in Scalar's page.</summary>
+internal static class ReferenceHead
+{
+    public const string Html = """
+        <style>
+          body.light-mode, body .light-mode {
+            --scalar-color-2: #555; --scalar-color-3: #626262; --scalar-color-accent: #0052b3; --scalar-color-blue: #0052b3;
+            --scalar-color-green: #066644; --scalar-color-orange: #a03a00; --scalar-color-red: #b3261e; --scalar-color-yellow: #775500;
+          }
+          body.dark-mode, body .dark-mode { --scalar-color-3: #9c9c9c; --scalar-color-red: #ff8a80; }
+          #app .response-card-footer { flex-shrink: 0; max-height: none; overflow: visible; overflow-wrap: anywhere; }
+        </style>
+        <script>
+          document.documentElement.lang = 'en';
+          // A group should not take the focus, and regions would need names of their own.
+          new MutationObserver(() => {
+            for (const sample of document.querySelectorAll('[aria-label^="Code sample"][tabindex="0"]')) sample.role = 'article';
+          }).observe(document, { childList: true, subtree: true });
+        </script>
+        """;
+}
