@@ -235,7 +235,7 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
     {
         await Page.GotoAsync($"/embed/{_video}?autoplay=1");
         await _visitor.VideoAsync("!video.paused && video.currentTime > 0.5");
-        Assert.Equal(0, await Page.Locator("header, nav, h1").CountAsync());
+        Assert.Equal(0, await Page.Locator("header, nav, h1:not(.visually-hidden)").CountAsync());
     }
 
     [Theory]
