@@ -12,6 +12,9 @@ public static class Limits
     /// <summary>File names are kept for display only.</summary>
     public const int FileNameChars = 255;
 
+    /// <summary>An uploaded audio description: 90 minutes of stereo WAV. It arrives in one request.</summary>
+    public const long AudioDescriptionBytes = 1L << 30;
+
     /// <summary>Rows that one relay pass publishes before it marks them. A crash publishes at most this many rows twice.</summary>
     public const int OutboxBatch = 100;
 

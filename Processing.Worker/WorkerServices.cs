@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Jobs;
+using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Versions;
 using Lifecycle.Store.Workers;
 using Processing.Worker.Captions;
@@ -14,6 +15,7 @@ internal static class WorkerServices
     public static IServiceCollection AddTaskKinds(this IServiceCollection services) =>
         services
             .AddCaptionTasks()
+            .AddSingleton<DescribeJobs>()
             .AddSingleton<SourceDigest>()
             .AddSingleton<FinalizeTask>()
             .AddSingleton<BaseVersions>()

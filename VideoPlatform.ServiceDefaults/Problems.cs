@@ -98,6 +98,11 @@ public static class Problems
     public static readonly Problem UnknownSegment = new("unknown-segment", 404, "There is no such segment.");
     public static readonly Problem UnknownVersion = new("unknown-version", 404, "There is no such version, or it is no longer kept.");
     public static readonly Problem UnknownTrack = new("unknown-track", 404, "There is no such rendition.");
+    public static readonly Problem UnknownAudioDescription = new(
+        "unknown-audio-description",
+        404,
+        "The video has no audio description in this language."
+    );
     public static readonly Problem UnknownCaptions = new("unknown-captions", 404, "The video has no captions in this language.");
     public static readonly Problem UnknownRoute = new("unknown-route", 404, "There is no such resource.");
     public static readonly Problem UnknownLogin = new("unknown-login", 404, "There is no such login, or it has ended.");

@@ -28,6 +28,9 @@ public sealed class JobKind(string name, params (TaskKind Kind, string Handler)[
     /// <summary>Makes a caption track with a transcription server.</summary>
     public static readonly JobKind Transcribe = new("transcribe", (TaskKind.Finalize, "TranscribeTask"));
 
+    /// <summary>Encodes an uploaded audio description for the served version.</summary>
+    public static readonly JobKind Describe = new("describe", (TaskKind.Finalize, "DescribeTask"));
+
     /// <summary>Makes a version with the same content in fewer bytes (ADR 56).</summary>
     public static readonly JobKind Optimize = new(
         "optimize",

@@ -12,6 +12,9 @@ public readonly record struct SourceRange(double Start, double? End)
     /// <summary>Converts a position in the version to source time.</summary>
     public double ToSource(double seconds) => seconds + Start;
 
+    /// <summary>Whether it contains all of another range.</summary>
+    public bool Covers(SourceRange inner) => Start <= inner.Start && (End is null || End >= inner.End);
+
     /// <summary>Converts a range within this one to positions in the version.</summary>
     public SourceRange PartOf(SourceRange inner) => new(inner.Start - Start, inner.End == End ? null : inner.End - Start);
 

@@ -20,6 +20,9 @@ public static class ObjectKeys
     /// <summary>The prefix of the posters that the owner chose.</summary>
     public static string Posters(Guid videoId) => $"{Video(videoId)}posters/";
 
+    /// <summary>An uploaded audio description, unchanged.</summary>
+    public static string AudioDescription(Guid videoId, Guid id) => $"{Source(videoId)}-described-{id:D}";
+
     /// <summary>The last bytes of an unfinished upload, too few for a part.</summary>
     /// <param name="lockToken">The fencing token of the upload's lock. What is written after the lock was lost is never read.</param>
     /// <param name="offset">The upload's length, including these bytes.</param>

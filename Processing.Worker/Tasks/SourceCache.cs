@@ -18,7 +18,7 @@ public sealed class SourceCache(ObjectStore objects, ScratchSpace scratch, Worke
             ? OpenKeyAsync(context.Stored(normalized, plan.LeaseToken).Key, ct)
             : OpenAsync(context.Task, ct);
 
-    private async Task<OpenSource> OpenKeyAsync(string key, CancellationToken ct)
+    public async Task<OpenSource> OpenKeyAsync(string key, CancellationToken ct)
     {
         Entry entry;
         lock (_gate)

@@ -36,6 +36,7 @@ public sealed class ServedVideo
         Extent = catalogue.Extent;
         IReadOnlyList<EdgePlace> places = edge is null ? [] : EdgeLayout.Of(catalogue);
         var firsts = places.DistinctBy(place => place.Object.Key).ToDictionary(place => place.Object.Key, place => place.First);
+        catalogue = catalogue.WithDescriptions(video.DescribedAudio); // after the layout, because an edge copy lacks them
         Conformance = new(video.Conformance ?? "{}", "application/json");
         TextTracks =
         [
@@ -140,6 +141,7 @@ public sealed class ServedVideo
             {
                 Range = old.Range,
                 File = old.File,
+                DescribedAudio = old.DescribedAudio,
                 Captions = old.Captions,
             },
             null,

@@ -23,6 +23,7 @@ internal static class ActionRoutes
         own.MapJobActions();
         own.MapFileActions();
         own.MapCaptionActions();
+        own.MapAudioDescriptionActions();
         own.MapShareActions();
         own.MapModerationActions();
         MapStreams(own);

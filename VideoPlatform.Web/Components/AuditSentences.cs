@@ -23,6 +23,8 @@ internal static class AuditSentences
         ["video.optimize"] = Text("{0} had “{1}” optimised."),
         ["video.restore_version"] = Text("{0} restored a version of “{1}”."),
         ["video.remove_version"] = Text("{0} removed a version of “{1}”."),
+        ["video.set_audio_description"] = Text("{0} uploaded an audio description for “{1}”."),
+        ["video.delete_audio_description"] = Text("{0} deleted an audio description of “{1}”."),
         ["video.set_poster"] = Text("{0} changed the poster of “{1}”."),
         ["video.remove_poster"] = Text("{0} removed the poster of “{1}”."),
         ["video.report"] = Text("{0} reported the video “{1}”."),

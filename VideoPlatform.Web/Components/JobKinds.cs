@@ -13,6 +13,7 @@ internal static class JobKinds
             "distribute" => Text("Copy to the chunk store"),
             "edge" => Text("Copy on the storage nodes"),
             "subtitles" => Text("Subtitles from the video file"),
+            "describe" => Text("Audio description"),
             "transcribe" => Text("Automatic captions"),
             "ingest" => Text("Adaptive stream"),
             _ => kind,

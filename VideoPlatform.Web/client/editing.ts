@@ -1,4 +1,5 @@
 // A video's Edit tab: takes times from the player, and sends a poster or a new file. The tab can open after this script has run.
+import './described-upload.ts';
 import { refresh } from './parts.js';
 import { t } from './texts.js';
 import { toast } from './toast.js';

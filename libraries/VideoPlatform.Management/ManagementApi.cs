@@ -5,6 +5,7 @@ using Lifecycle.Store.Playback;
 using Lifecycle.Store.Webhooks;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Analytics;
+using VideoPlatform.Management.AudioDescriptions;
 using VideoPlatform.Management.Audit;
 using VideoPlatform.Management.Authors;
 using VideoPlatform.Management.Branding;
@@ -37,6 +38,7 @@ public static class ManagementApi
     {
         services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddJobStore().AddWebhookStore().AddMonitoringStore();
         services.AddCaptions();
+        services.AddAudioDescriptions();
         services.AddGroups().AddOffers();
         services.AddLti();
         services.AddEditing();
@@ -75,6 +77,7 @@ public static class ManagementApi
         routes.MapEditing();
         routes.MapPublicVideos();
         routes.MapCaptions();
+        routes.MapAudioDescriptions();
         routes.MapPrivatePlayback();
         routes.MapChapters();
         routes.MapPlaylists();

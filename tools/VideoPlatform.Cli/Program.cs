@@ -15,6 +15,7 @@ RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or se
     TrimCommand.Define(),
     VideoCommands.Delete(),
     VideoCommands.Restore(),
+    AudioDescriptionCommands.All(),
     CaptionCommands.All(),
     ShareCommands.All(),
     CourseCommands.All(),

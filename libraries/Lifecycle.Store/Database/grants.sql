@@ -38,6 +38,8 @@ grant select, insert on restorable_videos to processing_worker;
 grant select, delete on missing_copies to processing_worker;
 grant select, insert, update on optimizations to processing_worker;
 grant select, insert, update, delete on video_sources, poster_uploads to processing_worker;
+grant select, update, delete on audio_descriptions to processing_worker;
+grant select, insert, delete on described_tracks to processing_worker;
 
 -- What a change of a video, job or stream tells the owner's webhooks; their addresses' secrets stay unread.
 grant select (id, owner_id, events, is_active), update (id) on webhooks to live_api, processing_worker;
@@ -46,6 +48,7 @@ grant select, insert, update on webhook_deliveries to live_api, processing_worke
 -- Playback: reads what is played, counts views.
 grant select on videos, video_versions, early_segments, jobs, edge_copies, streams, live_sessions, live_tracks, live_segments to streaming_api;
 grant select on outlines to streaming_api;
+grant select on described_tracks to streaming_api;
 grant select (id, owner_id, title, visibility, next_start_at, poster_at) on channels to streaming_api;
 grant select, insert, update, delete on live_viewers to streaming_api;
 grant select (job_id) on dead_letters to streaming_api;

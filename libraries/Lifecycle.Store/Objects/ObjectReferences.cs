@@ -119,6 +119,7 @@ public static class ObjectReferences
 
         stored.AddRange(early.SelectMany(ObjectsOf).DistinctBy(each => each.Key));
         var edited = video.IsEdited ? await EditedObjects.ReadAsync(connection, videoId, ct) : [];
+        edited.AddRange(video.IsEdited ? await EditedObjects.ReadDescriptionsAsync(connection, videoId, ct) : []);
         stored.AddRange(edited.Where(each => each.IsNeeded && each.Object.Key != video.Source.Key).Select(each => each.Object).Distinct());
         return new(
             videoId,

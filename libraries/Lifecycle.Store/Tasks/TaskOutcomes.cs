@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Media;
+using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;
@@ -157,6 +158,10 @@ public sealed partial class TaskOutcomes(
             run => run.Transaction.Connection.ExecuteAsync("update jobs set output = $2::jsonb where id = $1", [task.JobId, output], ct),
             ct
         );
+
+    /// <summary>Completes the job of an audio description, and gives viewers its track.</summary>
+    public Task<RunEnd> CompleteDescriptionAsync(ClaimedTask task, EncodedDescription result, CancellationToken ct) =>
+        EndJobAsync(task, run => DescribeJobs.PublishAsync(run.Transaction, run.Video, task.JobId, result, ct), ct);
 
     /// <summary>Completes an optimisation that has nothing better to publish. Object cleanup removes what it has encoded.</summary>
     public Task<RunEnd> CompleteUnchangedAsync(ClaimedTask task, string reason, CancellationToken ct) =>

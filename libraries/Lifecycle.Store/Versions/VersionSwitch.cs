@@ -1,3 +1,4 @@
+using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Transitions;
 
@@ -39,6 +40,7 @@ internal static class VersionSwitch
 
         await FileSwitch.FollowAsync(transaction, video, jobId, ct);
         await SameContent.InheritAsync(transaction, jobId, ct);
+        await DescribeJobs.FollowAsync(transaction, video, ct);
         if (await connection.ScalarAsync<bool>("select removes_older from jobs where id = $1", [jobId], ct))
         {
             await RemoveOlderAsync(transaction, video, ct);

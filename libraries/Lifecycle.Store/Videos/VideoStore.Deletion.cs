@@ -1,3 +1,4 @@
+using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Limiting;
@@ -148,6 +149,7 @@ public sealed partial class VideoStore
             case VideoState.Ready:
                 await transaction.MoveAsync(video, VideoTrigger.Restored, null, ct);
                 await CaptionJobs.RestoredAsync(transaction, video, ct);
+                await DescribeJobs.FollowAsync(transaction, video, ct);
                 break;
             case VideoState.Failed:
                 await transaction.MoveAsync(video, VideoTrigger.RestoredFailed, await FailureAsync(connection, videoId, ct), ct);

@@ -2,6 +2,7 @@ using Lifecycle.Contracts.Captions;
 using Lifecycle.Contracts.Chunks;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Storage;
+using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Edge;
@@ -162,7 +163,8 @@ public sealed partial class VideoStore(LifecycleDatabase database)
         database.Source.FirstAsync(
             $"""
             select v.state, p.catalogue::text, p.conformance::text, {EdgeCopies.ReadySql}, {AccessSql.Video},
-                v.revision, {ServedRange.Columns}, {PosterStore.ShownSql}, {CaptionRows.TracksSql}, coalesce(p.source_key, '')
+                v.revision, {ServedRange.Columns}, {PosterStore.ShownSql}, {CaptionRows.TracksSql}, coalesce(p.source_key, ''),
+                {DescribedTracks.Sql}
             from videos v
             left join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1 and v.state = any($2)
             """,
@@ -180,6 +182,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
                 Poster = PosterOf(row, 10),
                 Captions = CaptionRows.ReadTracks(row, 11),
                 File = row.GetString(12),
+                DescribedAudio = DescribedTracks.Read(row, 13),
             },
             ct
         );
@@ -189,7 +192,8 @@ public sealed partial class VideoStore(LifecycleDatabase database)
         await database.Source.ListAsync(
             $"""
             select p.catalogue::text, {ServedRange.Columns}, coalesce(p.source_key, ''), {CaptionRows.TracksSql},
-                {BaseVersions.Covers("served", "p")}, coalesce(p.audience, 'private'), coalesce(p.replaced_at, p.created_at)
+                {BaseVersions.Covers("served", "p")}, coalesce(p.audience, 'private'), coalesce(p.replaced_at, p.created_at),
+                {DescribedTracks.Sql}
             from videos v join video_versions served on served.video_id = v.id and served.version = v.version
             join video_versions p on p.video_id = v.id and p.played_until is not null where v.id = $1
             """,
@@ -199,7 +203,8 @@ public sealed partial class VideoStore(LifecycleDatabase database)
                 ServedRange.Read(row, 1),
                 row.GetString(3),
                 CaptionRows.ReadTracks(row, 4),
-                row.GetBoolean(5) ? null : new(VisibilityNames.Of(row.GetString(6)), row.GetFieldValue<DateTimeOffset>(7))
+                row.GetBoolean(5) ? null : new(VisibilityNames.Of(row.GetString(6)), row.GetFieldValue<DateTimeOffset>(7)),
+                DescribedTracks.Read(row, 8)
             ),
             ct
         );
@@ -290,6 +295,9 @@ public sealed record PublishedVideo(VideoState State, string? Catalogue, string?
     /// <summary>The key of the file whose captions it has; empty for the first upload.</summary>
     public string File { get; init; } = "";
 
+    /// <summary>The uploaded audio descriptions, which the catalogue lacks.</summary>
+    public IReadOnlyList<AudioRendition> DescribedAudio { get; init; } = [];
+
     public SourceRange Range { get; init; }
 
     public IReadOnlyList<CaptionTrack> Captions { get; init; } = [];
@@ -305,7 +313,8 @@ public sealed record KeptVersion(
     SourceRange Range,
     string File,
     IReadOnlyList<CaptionTrack> Captions,
-    FormerAudience? Audience
+    FormerAudience? Audience,
+    IReadOnlyList<AudioRendition> DescribedAudio
 );
 
 public sealed record ServedFrom(int Version, Guid? EdgeCopy, AccessResource Resource, int Revision);

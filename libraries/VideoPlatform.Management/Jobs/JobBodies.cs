@@ -77,7 +77,7 @@ public sealed record TaskBody(
 
 /// <summary>A job as the Transcoding API shows it.</summary>
 /// <param name="Kind">ingest (after the upload), transcode (on request), distribute (chunk store), edge, subtitles, transcribe,
-/// optimize or repair (both in idle time). Later versions can add kinds.</param>
+/// describe, optimize or repair (both in idle time). Later versions can add kinds.</param>
 /// <param name="Status">pending, queued, processing, paused, completed, failed or cancelled.</param>
 /// <param name="Progress">Percent.</param>
 /// <param name="WorkerId">A worker that runs one of the job's tasks now.</param>

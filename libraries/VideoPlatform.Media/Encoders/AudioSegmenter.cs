@@ -144,7 +144,8 @@ internal static class AudioSegmenter
     {
         var latest = (long)((plan.EndOf(track) - MinLastSegmentSeconds) * VideoPlan.Timescale);
         var length = (long)(plan.Settings.SegmentSeconds * VideoPlan.Timescale);
-        var video = plan.Video?.Segments.Select(segment => segment.Start).Where(start => start > 0).ToList() ?? [];
+        var starts = plan.Video?.Segments.Select(segment => segment.Start) ?? plan.Settings.SegmentStarts ?? [];
+        var video = starts.Where(start => start > 0).ToList();
         var last = video.LastOrDefault();
         foreach (
             var cut in video.Concat(Enumerable.Range(1, int.MaxValue).Select(i => last + (i * length))).TakeWhile(cut => cut <= latest)

@@ -199,14 +199,7 @@ public sealed class RandomEditTests(Studio studio) : IClassFixture<Studio>
 
     private async Task RunToolAsync(params string[] arguments)
     {
-        await using ProductProcess tool = new(
-            Path.Combine(Path.GetDirectoryName(Repository.ProgramOf("VideoPlatform.Cli"))!, "vp.dll"),
-            arguments,
-            [
-                ("VIDEOPLATFORM_URL", $"{studio.Owner.BaseAddress}"),
-                ("VIDEOPLATFORM_API_KEY", studio.Owner.DefaultRequestHeaders.GetValues("X-API-Key").Single()),
-            ]
-        );
+        await using var tool = studio.StartTool(arguments);
         await Poll.UntilAsync(
             async () =>
             {

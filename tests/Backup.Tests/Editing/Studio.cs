@@ -21,6 +21,8 @@ public sealed class Studio(Servers servers) : IAsyncLifetime
 
     public HttpClient Viewer { get; private set; } = null!;
 
+    public string ApiKey => Owner.DefaultRequestHeaders.GetValues("X-API-Key").Single();
+
     public async ValueTask InitializeAsync()
     {
         Platform = await TestPlatform.StartAsync(servers, nodes: 0);
@@ -43,6 +45,14 @@ public sealed class Studio(Servers servers) : IAsyncLifetime
         http.DefaultRequestHeaders.Add("X-API-Key", account.GetProperty("api_key").GetString());
         return http;
     }
+
+    /// <summary>Starts <c>vp</c> as the owner.</summary>
+    public ProductProcess StartTool(string[] arguments) =>
+        new(
+            Path.Combine(Path.GetDirectoryName(Repository.ProgramOf("VideoPlatform.Cli"))!, "vp.dll"),
+            arguments,
+            [("VIDEOPLATFORM_URL", $"{Owner.BaseAddress}"), ("VIDEOPLATFORM_API_KEY", ApiKey)]
+        );
 
     public async Task ChangeOwnerAsync()
     {

@@ -9,7 +9,9 @@ namespace VideoPlatform.Cli.Folders;
 /// <param name="Captions">By language.</param>
 internal sealed record VideoFiles(string Path, string? Sidecar, string? Info, string? Poster, Dictionary<string, string> Captions)
 {
-    public IEnumerable<string?> Attachments => [Sidecar, Info, Poster, .. Captions.Values];
+    public IReadOnlyList<DescribedFile> Described { get; init; } = [];
+
+    public IEnumerable<string?> Attachments => [Sidecar, Info, Poster, .. Captions.Values, .. Described.Select(each => each.File)];
 }
 
 /// <summary>Sorts the files of one folder by their names.</summary>
@@ -25,8 +27,11 @@ internal sealed record FolderListing(IReadOnlyList<VideoFiles> Videos, string? P
         var playlists = files.Find(path => Path.GetFileName(path).Equals(FolderNames.Playlists, StringComparison.OrdinalIgnoreCase));
         var byPath = files.Where(path => path != playlists).ToLookup(Letters.Fold);
         var stems = files.Where(MediaNames.IsMedia).SelectMany(StemsOf).ToHashSet();
+        var described = files.Select(DescribedFile.Parse).OfType<DescribedFile>().ToLookup(each => each.Stem);
         Dictionary<string, string> reasons = [];
         var videos = files.Where(IsVideo).Select(FilesOf).ToList();
+        // An interrupted export can leave a private video's description without that video.
+        videos.RemoveAll(video => video.Path != chosen && video.Sidecar is null && DescribedFile.Parse(video.Path) is not null);
         Attach(files.Where(CaptionPairing.IsCaptions), videos.ToDictionary(video => video.Path), reasons);
         var used = videos.SelectMany(video => video.Attachments.Append(video.Path)).Append(playlists).OfType<string>();
         return new(
@@ -53,7 +58,10 @@ internal sealed record FolderListing(IReadOnlyList<VideoFiles> Videos, string? P
             var info = Beside(StemsOf(path), [YtDlpInfo.Ending, ".description"]).FirstOrDefault();
             string[] kinds = info is not null || StemsOf(path)[1].EndsWith(']') ? [".poster", ""] : [".poster", "-poster", "-thumb"];
             var poster = Beside(StemsOf(path), kinds.SelectMany(kind => _images.Select(image => kind + image))).FirstOrDefault();
-            return new(path, Beside(StemsOf(path), [".json"]).FirstOrDefault(IsOwn), info, poster, []);
+            return new(path, Beside(StemsOf(path), [".json"]).FirstOrDefault(IsOwn), info, poster, [])
+            {
+                Described = [.. described[StemsOf(path)[1]]],
+            };
         }
 
         // Case and accents can differ, unless another video has exactly that name.
@@ -87,6 +95,7 @@ internal sealed record FolderListing(IReadOnlyList<VideoFiles> Videos, string? P
         Path.GetExtension(path).ToLowerInvariant() switch
         {
             _ when YtDlpInfo.IsLeftover(path) => "It is a part of a download.",
+            _ when DescribedFile.Parse(path) is not null => "It is named like an audio description, but no video has its name.",
             ".scc" or ".mcc" or ".stl" or ".smi" or ".sub" or ".idx" or ".sup" or ".lrc" or ".json3" or ".srv3" =>
                 "Captions in this format are not read. Convert them to SRT or WebVTT.",
             ".description" when File.Exists(Path.ChangeExtension(path, YtDlpInfo.Ending)) =>

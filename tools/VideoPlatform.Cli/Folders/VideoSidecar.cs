@@ -9,6 +9,7 @@ namespace VideoPlatform.Cli.Folders;
 /// <param name="CaptionLabels">By language.</param>
 /// <param name="EmbeddedCaptions">False if the subtitles within the file are not to be extracted.</param>
 /// <param name="AutomaticCaptions">The languages whose files come from speech recognition, and have not been checked.</param>
+/// <param name="AudioDescriptions">By language, the part of the file that each was made for.</param>
 internal sealed record VideoSidecar(
     string? Title = null,
     string? Description = null,
@@ -25,7 +26,8 @@ internal sealed record VideoSidecar(
     double? DescriptionShift = null,
     bool? EmbeddedCaptions = null,
     UntrimmedSidecar? Untrimmed = null,
-    IReadOnlyList<string>? AutomaticCaptions = null
+    IReadOnlyList<string>? AutomaticCaptions = null,
+    IReadOnlyDictionary<string, SidecarTrim>? AudioDescriptions = null
 );
 
 /// <summary>What returns when a trim is undone, in the times of the whole file.</summary>

@@ -68,6 +68,11 @@ internal sealed class DryRun(VideoPlatformClient? client, MoveReport report)
         Plan(uploaded is null ? files.Sidecar : null, $"Metadata of {file.Filename}.");
         Plan(uploaded is null ? files.Info : null, $"Metadata of {file.Filename}.");
         Plan(uploaded?.CustomPoster == true ? null : files.Poster, $"The poster of {file.Filename}.");
+        foreach (var described in files.Described)
+        {
+            Plan(described.File, $"The audio description of {file.Filename} in {described.Language}, unless it has one.");
+        }
+
         foreach (
             var (language, path) in files.Captions.ExceptBy(uploaded?.Captions.Select(track => track.Language) ?? [], each => each.Key)
         )

@@ -123,7 +123,8 @@ internal sealed class LibraryExport(VideoPlatformClient client, MoveReport repor
             trim is null
                 ? null
                 : await ReadUntrimmedAsync(video, tracks, versions.First(each => each.Status == "current").SourceDuration, ct),
-            automatic.Count > 0 ? automatic : null
+            automatic.Count > 0 ? automatic : null,
+            await new AudioDescriptionMove(client, video.Id).ExportAsync(path, ct)
         );
         await FolderJson.WriteAsync($"{path}.json", sidecar, ct);
         foreach (var track in tracks)

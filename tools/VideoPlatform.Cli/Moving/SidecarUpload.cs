@@ -36,6 +36,14 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
             await AddMissingCaptionsAsync(ct);
         }
 
+        foreach (var described in file.Files.Described)
+        {
+            var madeFor = file.Fields.AudioDescriptions?.GetValueOrDefault(described.Language);
+            await report.TryAsync(described.File, () =>
+                new AudioDescriptionMove(client, video.Id).AddIfMissingAsync(described, madeFor, ct)
+            );
+        }
+
         if (file.Files.Poster is { } poster && !video.CustomPoster)
         {
             await report.TryAsync(poster, () => client.PutPosterAsync(video.Id, LocalFiles.ReadSmall(poster), ct));

@@ -1,0 +1,68 @@
+using Lifecycle.Contracts.Captions;
+using Lifecycle.Contracts.Media;
+using VideoPlatform.Media.Encoders;
+using VideoPlatform.Media.Planning;
+
+namespace VideoPlatform.Media;
+
+/// <summary>Fits the plan of an audio description's own file to a version of its video.</summary>
+public static class DescriptionPlanner
+{
+    /// <summary>Allows for silence at the end. A file that differs more is probably for another cut, and would be out of step.</summary>
+    private const double ToleranceSeconds = 5;
+
+    /// <summary>Decides by its length which part of the video's file it describes.</summary>
+    /// <exception cref="MediaUnusableException">It has no audio, or another length.</exception>
+    public static SourceRange RangeOf(MediaPlan file, DescriptionOrder order)
+    {
+        var seconds = TrackOf(file).EndSeconds;
+        var range = Distance(order.MadeFor) <= Distance(SourceRange.Whole) ? order.MadeFor : SourceRange.Whole;
+        var expected = order.SecondsOf(order.MadeFor);
+        return Distance(range) <= ToleranceSeconds
+            ? range
+            : throw new MediaUnusableException(
+                $"The audio lasts {seconds:0} s, but the video {expected:0} s. Upload a complete mix of the same length."
+            );
+
+        double Distance(SourceRange part) => Math.Abs(order.SecondsOf(part) - seconds);
+    }
+
+    /// <summary>Plans a track with the version's length, cuts, delay and audio format, so that players can switch anywhere.</summary>
+    /// <param name="range">From <see cref="RangeOf"/>. It must cover the version.</param>
+    public static MediaPlan Plan(MediaPlan file, DescriptionOrder order, SourceRange range, string name)
+    {
+        var (version, own) = (order.Version, TrackOf(file));
+        var (channels, rate) = version.Audio is [var main, ..] ? (main.Channels, main.Timescale) : (own.Channels, own.SampleRate);
+        var top = version.Video is [var first, ..] ? first : null;
+        var start = order.Shown.Start - range.Start;
+        var end = start + version.DurationSeconds;
+        var isKnown = order.Language.Split('-')[0] != LanguageTags.Unknown;
+        var track = own with
+        {
+            Name = name,
+            Language = order.Language,
+            Label = AudioRendition.DescribedLabel(isKnown ? LanguageTags.NameOf(order.Language) : null),
+            IsDefault = false,
+            IsDescription = true,
+            Channels = channels,
+            SampleRate = rate,
+            Kbps = file.Settings.AudioKbps * channels / 2,
+            Priming = (int)AudioPart.SampleAt(top?.Delay ?? 0, rate),
+        };
+        var settings = file.Settings with { Range = new(start, end), SegmentStarts = top?.Segments.Select(each => each.Start).ToList() };
+        return TrimPlanner.Plan(
+            file with
+            {
+                Settings = settings,
+                DurationSeconds = end,
+                Video = null,
+                Chunks = [],
+                Layout = null,
+                Audio = [track],
+            }
+        );
+    }
+
+    private static AudioTrackPlan TrackOf(MediaPlan file) =>
+        file.Audio.MaxBy(track => track.IsDescription) ?? throw new MediaUnusableException("The file has no audio.");
+}
