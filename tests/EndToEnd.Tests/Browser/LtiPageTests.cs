@@ -1,3 +1,4 @@
+using EndToEnd.Tests.Live;
 using Microsoft.Playwright;
 using Testing.Lti;
 using static Microsoft.Playwright.Assertions;
@@ -62,6 +63,50 @@ public sealed class LtiPageTests(Platform platform)
     }
 
     [Fact]
+    public async Task A_private_channel_goes_on_air_in_the_frame_and_plays_until_the_owner_ends_the_access()
+    {
+        using var owner = await Account.NewAsync(platform);
+        var channel = await owner.PostAsync("/api/v1/channels", new { title = "Hall", visibility = "private" });
+        await using var lms = await TestLms.StartAsync(new(platform.Http.BaseAddress!, "/lti/jwks"));
+        await platform.Admin.PostForJsonAsync("/api/v1/lti/platforms", lms.Settings);
+        await using var visitor = await Visitor.OpenAsync(platform);
+        var (page, frame) = (visitor.Page, visitor.Page.FrameLocator("iframe"));
+        await page.Context.AddInitScriptAsync(DenyStorage);
+        await page.GotoAsync(lms.PageOf(lms.ClaimsOf("teacher", "a")));
+        await frame.GetByText("I already have an account").PressAsync("Enter");
+        await frame
+            .GetByLabel("Connection code")
+            .FillAsync($"{(await owner.PostAsync("/api/v1/auth/lti/connections")).GetProperty("code")}");
+        await page.Keyboard.PressAsync("Enter");
+        await frame.GetByLabel("Add Hall").ClickAsync();
+        var link = await frame.Locator("pre").InnerTextAsync();
+        await page.GotoAsync(lms.PageOf(lms.ClaimsOf("early pupil", "a", link)));
+        await frame.GetByText("Nothing is on air").WaitForAsync();
+
+        await using var broadcaster = Broadcaster.Push($"{channel.GetProperty("pushUrl")}");
+
+        await PlaysAsync();
+        await page.GotoAsync(lms.PageOf(lms.ClaimsOf("late pupil", "a", link)));
+        await PlaysAsync();
+        Assert.True(visitor.Errors.Count == 0, string.Join('\n', visitor.Errors));
+        using var uses = await owner.Http.GetAsync("/api/v1/lti/uses", Ct);
+        var use = (await uses.JsonAsync()).GetProperty("uses")[0].GetProperty("id");
+        using var ended = await owner.Http.DeleteAsync($"/api/v1/lti/uses/{use}/grant", Ct);
+        await frame.GetByText("This stream is unavailable").WaitForAsync(new() { Timeout = Visitor.WithinMilliseconds });
+        await broadcaster.FinishAsync();
+
+        Task PlaysAsync() =>
+            Poll.UntilAsync(
+                () =>
+                    frame
+                        .Locator("[data-live] hls-video")
+                        .EvaluateAsync<bool>("v => v.played?.length > 0 && v.played.end(0) - v.played.start(0) > 1"),
+                Timely.Within(20),
+                "the broadcast"
+            );
+    }
+
+    [Fact]
     public async Task The_owner_approves_a_course_whose_playlist_then_plays_on_without_storage()
     {
         using var owner = await Account.NewAsync(platform);
@@ -79,17 +124,11 @@ public sealed class LtiPageTests(Platform platform)
         var code = await page.Locator("#keep textarea").InputValueAsync();
 
         await page.GotoAsync(lms.PageOf(lms.ClaimsOf("teacher", "a")));
-        await frame.GetByText("I already have an account").ClickAsync();
+        await frame.GetByText("I already have an account").PressAsync("Enter");
         await frame.GetByLabel("Connection code").FillAsync(code);
         await page.Keyboard.PressAsync("Enter");
         await frame.GetByLabel("Add Week 1").ClickAsync();
         var course = lms.PageOf(lms.ClaimsOf("pupil", "b", await frame.Locator("pre").InnerTextAsync()));
-        await owner.PostAsync("/api/v1/channels", new { title = "Hall", visibility = "private" });
-        await page.GotoAsync(lms.PageOf(lms.ClaimsOf("teacher", "a")));
-        await frame.GetByLabel("Add Hall").ClickAsync();
-        await page.GotoAsync(lms.PageOf(lms.ClaimsOf("pupil", "a", await frame.Locator("pre").InnerTextAsync())));
-        await Expect(frame.GetByText("Nothing is on air")).ToBeVisibleAsync();
-
         await page.GotoAsync(course);
         await Expect(frame.GetByText("waiting for its owner")).ToBeVisibleAsync();
 
@@ -102,7 +141,7 @@ public sealed class LtiPageTests(Platform platform)
         await page.WaitForURLAsync("**/account/courses");
         Assert.Empty(await Axe.FindingsAsync(page));
         await visitor.PressAsync("Allow");
-        await Expect(page.GetByText("Can watch")).ToHaveCountAsync(3);
+        await Expect(page.GetByText("Can watch")).ToHaveCountAsync(2);
 
         await page.GotoAsync(course);
         await frame.Locator(".embed-list summary").ClickAsync();

@@ -4,7 +4,8 @@ using Testing.Lti;
 
 namespace EndToEnd.Tests.Browser.Engines;
 
-[Trait("Category", "Browser")]
+/// <summary>CI runs this beside other assemblies, so it waits only for states that last.</summary>
+[Trait("Category", "BrowserSmoke")]
 public sealed class LtiCourseTests(Platform platform)
 {
     [Theory]
@@ -19,35 +20,65 @@ public sealed class LtiCourseTests(Platform platform)
 
         await OpenAsync(lms.ClaimsOf("teacher", "a"));
         await watcher.UntilAsync("isShown('summary')");
-        Find("summary").Click();
+        watcher.Run("document.querySelector('summary').scrollIntoView({ block: 'center', behavior: 'instant' });");
+        await ClickUntilAsync("summary", "isShown('[name=code]')");
         Find("[name=code]").SendKeys($"{(await owner.PostAsync("/api/v1/auth/lti/connections")).GetProperty("code")}{Keys.Enter}");
         await watcher.UntilAsync("isShown('[data-lti-form=link]')");
         Find("[name=graded]").Click();
         Find("[data-lti-form=link] button").Click();
         var link =
-            $"{(await Poll.UntilAsync(() => lms.LastItem, item => item is not null, Timely.Within(10), "the link"))!["custom"]!["link"]}";
+            $"{(await Poll.UntilAsync(() => lms.LastItem, item => item is not null, Timely.Within(30), "the link"))!["custom"]!["link"]}";
 
         await OpenAsync(lms.ClaimsOf("pupil", "a", link));
-        await watcher.PlayAsync();
-        watcher.Click("media-captions-button");
+        await watcher.UntilAsync("video.readyState > 0");
+        await ClickUntilAsync("media-captions-button", "captions() !== undefined");
+        await PlayAsync();
         await watcher.UntilAsync("captions().cues[0].text === 'Good morning'");
         await watcher.UntilAsync("/is recorded.*100%/.test(document.querySelector('.lti-bar').textContent)");
         await Poll.UntilAsync(() => lms.Scores.Contains(("a", "pupil", 100, "Completed")), Timely.Within(20), "the grade");
         watcher.Browser.SwitchTo().DefaultContent();
         Assert.Equal(1, watcher.Evaluate<int>("stored.size"));
 
+        lms.Key = TestLms.NewKey();
         await OpenAsync(lms.ClaimsOf("next pupil", "b", link, history: "a"));
-        await watcher.PlayAsync();
+        await PlayAsync();
 
         await OpenAsync(lms.ClaimsOf("stranger", "c", link), hasStorage: false);
-        await watcher.UntilAsync("document.body.innerText.includes('approval') && !player", 10);
+        await watcher.UntilAsync("document.body.innerText.includes('approval') && !player");
 
         IWebElement Find(string selector) => watcher.Browser.FindElement(By.CssSelector(selector));
+
+        async Task PlayAsync()
+        {
+            await watcher.UntilAsync("video.readyState > 0");
+            await ClickUntilAsync(".first-play", "!video.paused || video.ended");
+            await watcher.UntilAsync("secondsOf(video.played) > 0.3");
+        }
+
+        // A click can be lost in a frame that has just moved to another site.
+        async Task ClickUntilAsync(string selector, string effect)
+        {
+            await watcher.UntilAsync($"isShown('{selector}')");
+            watcher.Run("window.wasClicked = false; addEventListener('click', () => (window.wasClicked = true), true);");
+            await Poll.UntilAsync(Click, Timely.Within(10), $"a click on {selector}");
+            await watcher.UntilAsync(effect);
+
+            bool Click()
+            {
+                if (watcher.Evaluate<bool>("window.wasClicked"))
+                {
+                    return true;
+                }
+
+                watcher.Click(selector);
+                return false;
+            }
+        }
 
         async Task OpenAsync(JsonObject claims, bool hasStorage = true)
         {
             await watcher.Browser.Navigate().GoToUrlAsync(lms.PageOf(claims, hasStorage));
-            await Poll.UntilAsync(Where, seen => seen.StartsWith("/lti/embed", StringComparison.Ordinal), Timely.Within(10), "the launch");
+            await Poll.UntilAsync(Where, seen => seen.StartsWith("/lti/embed", StringComparison.Ordinal), Timely.Within(30), "the launch");
         }
 
         // Drivers lose a frame while it moves between sites.
