@@ -17,7 +17,7 @@ public sealed class LtiClassTests(ITestOutputHelper output)
     private readonly ConcurrentDictionary<Uri, Uri[]> _imports = [];
 
     [Fact]
-    public async Task Three_hundred_new_learners_launch_a_copied_course_and_get_its_playlist_within_10_seconds()
+    public async Task Three_hundred_new_learners_launch_a_copied_course_and_get_its_playlist_without_a_429()
     {
         await using AppHostProcess run = new(
             AppHostProcess.Program,
