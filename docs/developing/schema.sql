@@ -59,6 +59,30 @@ create table applied_migrations (
     PRIMARY KEY (name)
 );
 
+create table audio_descriptions (
+    id uuid not null,
+    video_id uuid not null,
+    source_key text,
+    language text not null,
+    state text not null default 'receiving'::text,
+    file_name text,
+    object_key text not null,
+    bytes bigint not null,
+    sha256 bytea,
+    range_start double precision not null,
+    range_end double precision,
+    job_id uuid,
+    created_at timestamp with time zone not null default now(),
+    PRIMARY KEY (id),
+    UNIQUE (job_id),
+    FOREIGN KEY (job_id) REFERENCES jobs(id) ON DELETE SET NULL,
+    FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE,
+    CHECK ((sha256 IS NULL) = (state = 'receiving'::text)),
+    CHECK (state = ANY (ARRAY['receiving'::text, 'pending'::text, 'accepted'::text]))
+);
+CREATE INDEX audio_descriptions_video ON audio_descriptions USING btree (video_id);
+CREATE UNIQUE INDEX audio_descriptions_language ON audio_descriptions USING btree (video_id, COALESCE(source_key, ''::text), language, state) WHERE state <> 'receiving'::text;
+
 create table audit_log (
     id bigint generated always as identity not null,
     at timestamp with time zone not null default now(),
@@ -114,6 +138,7 @@ create table captions (
     settings text[] not null,
     source_key text not null default ''::text,
     is_withheld boolean not null default false,
+    is_live boolean not null default false,
     PRIMARY KEY (video_id, source_key, language),
     FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE,
     CHECK (origin = ANY (ARRAY['automatic'::text, 'embedded'::text, 'owner'::text]))
@@ -193,6 +218,17 @@ create table dead_letters (
 CREATE INDEX dead_letters_job ON dead_letters USING btree (job_id);
 CREATE INDEX dead_letters_page ON dead_letters USING btree (id DESC);
 CREATE INDEX dead_letters_video ON dead_letters USING btree (video_id);
+
+create table described_tracks (
+    video_id uuid not null,
+    version integer not null,
+    description_id uuid not null,
+    rendition jsonb not null,
+    PRIMARY KEY (video_id, version, description_id),
+    FOREIGN KEY (description_id) REFERENCES audio_descriptions(id) ON DELETE CASCADE,
+    FOREIGN KEY (video_id, version) REFERENCES video_versions(video_id, version) ON DELETE CASCADE
+);
+CREATE INDEX described_tracks_description ON described_tracks USING btree (description_id);
 
 create table early_segments (
     job_id uuid not null,
@@ -528,6 +564,7 @@ create table lti_courses (
     platform_id uuid not null,
     deployment_id text not null,
     context_id text not null,
+    shares_results boolean not null default false,
     PRIMARY KEY (group_id),
     UNIQUE (platform_id, deployment_id, context_id),
     FOREIGN KEY (group_id) REFERENCES groups(id) ON DELETE CASCADE,
@@ -641,6 +678,8 @@ create table lti_uses (
     playlist_id uuid,
     channel_id text,
     is_decided boolean not null default false,
+    mail_due timestamp with time zone default (now() + '00:01:00'::interval),
+    mail_attempts integer not null default 0,
     PRIMARY KEY (id),
     FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE,
     FOREIGN KEY (group_id) REFERENCES lti_courses(group_id) ON DELETE CASCADE,
@@ -649,6 +688,7 @@ create table lti_uses (
     CHECK (num_nonnulls(video_id, playlist_id, channel_id) = 1)
 );
 CREATE INDEX lti_uses_group ON lti_uses USING btree (group_id);
+CREATE INDEX lti_uses_mail ON lti_uses USING btree (mail_due) WHERE mail_due IS NOT NULL AND NOT is_decided;
 CREATE UNIQUE INDEX lti_uses_channel ON lti_uses USING btree (channel_id, group_id);
 CREATE UNIQUE INDEX lti_uses_playlist ON lti_uses USING btree (playlist_id, group_id);
 CREATE UNIQUE INDEX lti_uses_video ON lti_uses USING btree (video_id, group_id);
