@@ -20,7 +20,7 @@ function follow(api: Hls, video: HTMLVideoElement): void {
     for (const [channel, caption] of decoder.at(video.currentTime).entries()) {
       // A channel is offered from its first text on. CC1 goes first, because the button shows the first track.
       if (caption.text && api.media && !tracks.has(channel)) {
-        tracks.set(channel, api.media.insertBefore(trackOf(channel), channel ? null : api.media.firstChild));
+        tracks.set(channel, api.media.insertBefore(trackOf(channel, update), channel ? null : api.media.firstChild));
       }
       const track = tracks.get(channel)?.track;
       if (track) show(track, caption);
@@ -40,10 +40,15 @@ function follow(api: Hls, video: HTMLVideoElement): void {
   });
 }
 
-/** Has the language tags that the recording's tracks get. */
-const trackOf = (channel: number): HTMLTrackElement =>
+/**
+ * Has the language tags that the recording's tracks get. Without a source, WebKit removes its cues at each change of its mode. With an
+ * empty one it does so once, and reports an error.
+ */
+const trackOf = (channel: number, onerror: () => void): HTMLTrackElement =>
   Object.assign(document.createElement('track'), {
     kind: 'captions',
+    src: '',
+    onerror,
     label: channel ? `CC${channel + 1}` : t('Captions'),
     srclang: channel ? `und-x-cc${channel + 1}` : 'und',
   });
