@@ -40,7 +40,6 @@ public sealed class BroadcastCaptionTests(Platform platform)
                 "video.api.latestLevelDetails.fragments.some(({ start }) => Math.abs(captions().cues[0].startTime - start - 0.55) < 0.25)"
             );
             await UntilShownAsync(watcher, CaptionedPush.First);
-            watcher.Run("document.styleSheets[0].insertRule('.chip::before { animation: none !important }')"); // it would never settle
             await watcher.ChooseAsync("media-captions-menu", "CC3");
             await UntilShownAsync(watcher, string.Join('\n', CaptionedPush.Lines));
         });
