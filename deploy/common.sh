@@ -124,7 +124,8 @@ await_discovery() {
   local gateway container address deadline=$((SECONDS + 60))
   [[ $1 != live-api ]] || sleep 2 # an older deployment's nginx ingest keeps an address for this long
   gateway=$(containers_of gateway)
-  grep -qF "server $1:" compose.yaml && $ENGINE exec "$gateway" true 2> /dev/null || return 0
+  # Not by compose.yaml: while the chunk store is being added, the running gateway does not look for it yet.
+  [[ $($ENGINE exec "$gateway" env 2> /dev/null) == *"=server $1:"* ]] || return 0
   for container in $(containers_of "$1"); do
     address=$($ENGINE inspect --format '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' "$container")
     until [[ -z $address ]] || $ENGINE exec "$gateway" grep -qF "server $address:" /tmp/site.conf; do
