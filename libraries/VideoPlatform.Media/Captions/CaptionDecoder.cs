@@ -42,7 +42,7 @@ internal sealed class CaptionDecoder(FfmpegRunner ffmpeg, MediaSettings settings
     )
     {
         var origin = Cue.MillisecondsOf(subtitles.OriginSeconds);
-        var keepsGaps = subtitles.Demuxer == "mpegts" && (await TransportStreamScan.ReadAsync(path, ct)).HasLongGap;
+        var keepsGaps = track.Stream is null && subtitles.Demuxer == "mpegts" && (await TransportStreamScan.ReadAsync(path, ct)).HasLongGap;
         if (track.Codec == EmbeddedTrack.Cea608)
         {
             Cea608Reader reader = new();

@@ -1,7 +1,11 @@
 using System.Globalization;
 using Lifecycle.Contracts.Storage;
+using Lifecycle.Store.Captions;
+using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Objects;
+using Lifecycle.Store.Transcripts;
 using Processing.Worker.Live;
+using VideoPlatform.Media.Live;
 
 namespace Worker.Tests.Live;
 
@@ -47,6 +51,45 @@ public sealed class RecordingTests(Servers servers)
         Assert.Equal(0, await store.ScalarAsync<long>("select count(*) from videos"));
     }
 
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task Captions_from_before_and_after_a_takeover_are_searchable_and_wait_for_a_review()
+    {
+        await using var store = await servers.CreateStoreAsync(Ct);
+        var id = await EndedAsync(store, ["sound", "captions", "captions"]);
+        await using var worker = WorkerProcess.Start(store);
+        await store.RecordingAsync(id, _patience);
+        var video = await store.ScalarAsync<Guid>("select id from videos");
+        CaptionStore captions = new(store.Database);
+        await Poll.UntilAsync(() => captions.ListAsync(video, Ct), tracks => tracks.Count == 2, _patience, "both channels");
+
+        var rolled = (await captions.FindAsync(video, "und-x-cc3", Ct))!.Cues;
+        Assert.Equal(CaptionedPush.Lines.Concat(CaptionedPush.Lines), rolled.Select(cue => cue.Text));
+        var moments = (await new SpokenMoments(store.Database).FindAsync([video], SearchText.ParseQuery("morning"), Ct)).ToList();
+        Assert.Equal(2, moments.Count);
+        Assert.All(moments, (moment, i) => Assert.Equal(Seconds + (4 * i) + 0.6, moment.Start / 1000.0, 0.3));
+        CaptionGaps gaps = new(store.Database);
+        Assert.Equal("live", Assert.Single(await gaps.ListAsync(null, null, 1, Ct)).Reason);
+        await captions.ApproveAsync(video, "und", Ct);
+        Assert.Empty(await gaps.ListAsync(null, null, 1, Ct));
+    }
+
+    private static Task<string> ClipAsync(string kind) =>
+        Sources.ClipAsync(
+            $"generation-{kind}",
+            "ts",
+            Sources.Picture("25", Seconds),
+            kind == "picture" ? "" : Sources.Sine(Seconds),
+            "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -c:a aac"
+        );
+
+    private static async Task<string> CaptionedAsync()
+    {
+        using PushRemuxer remuxer = new(Path.Combine(Sources.NewFolder("recording"), "part"));
+        remuxer.Add([.. (await FlvFiles.ReadAsync(await CaptionedPush.MakeAsync(25))).SelectMany(tag => tag.ToBytes())]);
+        return Assert.Single(remuxer.Complete()).Path;
+    }
+
     /// <summary>Stores each generation in two pieces, the third as another worker, and ends the stream.</summary>
     private static async Task<string> EndedAsync(TestStore store, string[] generations)
     {
@@ -54,15 +97,7 @@ public sealed class RecordingTests(Servers servers)
         var sequence = 0;
         foreach (var (index, kind) in generations.Index())
         {
-            var sound = kind == "picture" ? "" : Sources.Sine(Seconds);
-            var path = await Sources.ClipAsync(
-                $"generation-{kind}",
-                "ts",
-                Sources.Picture("25", Seconds),
-                sound,
-                "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -c:a aac"
-            );
-            var content = await File.ReadAllBytesAsync(path, Ct);
+            var content = await File.ReadAllBytesAsync(await (kind == "captions" ? CaptionedAsync() : ClipAsync(kind)), Ct);
             foreach (var piece in content.Chunk((content.Length / 2) + 1))
             {
                 var key = ObjectKeys.StreamOutput(
