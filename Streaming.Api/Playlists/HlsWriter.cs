@@ -74,7 +74,7 @@ public static class HlsWriter
         {
             text.Append(Variant(track, audio)).Append(track.Video?.FrameRate is { } rate ? $",FRAME-RATE={rate:0.000}" : "").Append(group);
             // Players would offer the captions within the frames beside the track that was made of them.
-            text.Append(hasSubtitles ? ",CLOSED-CAPTIONS=NONE" : "");
+            text.Append(hasSubtitles || presentation.HidesClosedCaptions ? ",CLOSED-CAPTIONS=NONE" : "");
             text.Append($"\nmanifest/{presentation.Prefix}{track.Name}{query}\n");
         }
 

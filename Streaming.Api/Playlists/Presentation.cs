@@ -30,6 +30,9 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
 
     public IReadOnlyList<PresentedSubtitles> Subtitles { get; init; } = [];
 
+    /// <summary>Whether players must ignore the captions within the frames even if there are no subtitles.</summary>
+    public bool HidesClosedCaptions { get; init; }
+
     /// <summary>The rendition that players should start with, if it is not the usual one.</summary>
     public string? FirstVariant { get; init; }
 

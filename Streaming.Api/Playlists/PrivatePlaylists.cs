@@ -6,23 +6,21 @@ namespace Streaming.Api.Playlists;
 /// The playlists of a private video. They differ between viewers, because every address in them contains the viewer's token, and tokens can
 /// limit the renditions. So they are rendered for each request.
 /// </summary>
-internal sealed class PrivatePlaylists(Catalogue catalogue, IReadOnlyList<PresentedSubtitles> subtitles)
+internal sealed class PrivatePlaylists(Catalogue catalogue, Presentation all)
 {
-    private readonly Presentation _all = Presentation.Of(catalogue) with { Subtitles = subtitles };
-
     /// <returns>Null if the token allows no track.</returns>
     public ServedText? Multivariant(PlaybackGrant grant) =>
-        HlsWriter.Multivariant(_all.For(grant)) is { } text ? new(text, HlsWriter.ContentType) : null;
+        HlsWriter.Multivariant(all.For(grant)) is { } text ? new(text, HlsWriter.ContentType) : null;
 
     public ServedText? Dash(PlaybackGrant grant) =>
-        DashWriter.Manifest(_all.For(grant)) is { } text ? new(text, DashWriter.ContentType) : null;
+        DashWriter.Manifest(all.For(grant)) is { } text ? new(text, DashWriter.ContentType) : null;
 
     public ServedText? Find(string name, PlaybackGrant grant) =>
-        HlsWriter.Media(_all.For(grant), name) is { } text ? new(text, HlsWriter.ContentType) : null;
+        HlsWriter.Media(all.For(grant), name) is { } text ? new(text, HlsWriter.ContentType) : null;
 
     public ServedText? Storyboard(PlaybackGrant grant) =>
         StoryboardTrack.Render(catalogue, grant.Query) is { } text ? new(text, StoryboardTrack.ContentType) : null;
 
     public bool IsAllowed(string segmentId, PlaybackGrant grant) =>
-        grant.MaxHeight is null || (SegmentId.TryParse(segmentId, out var id) && _all.For(grant).Find(id.Track) is not null);
+        grant.MaxHeight is null || (SegmentId.TryParse(segmentId, out var id) && all.For(grant).Find(id.Track) is not null);
 }

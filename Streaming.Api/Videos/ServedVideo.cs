@@ -43,7 +43,7 @@ public sealed class ServedVideo
             .. video.Captions.Select(track => new PresentedSubtitles(track, track.SegmentOf(catalogue.Version), catalogue.DurationSeconds)),
         ];
         PresentedSubtitles[] subtitles = [.. TextTracks.Where(each => !each.Track.IsDescriptions)];
-        var presentation = Presentation.Of(catalogue) with { Subtitles = subtitles };
+        var presentation = Presentation.Of(catalogue) with { Subtitles = subtitles, HidesClosedCaptions = video.HidesClosedCaptions };
         if (!video.Resource.Visibility.NeedsToken())
         {
             _multivariant = HlsWriter.Multivariant(presentation) is { } variants ? new(variants, HlsWriter.ContentType) : null;
@@ -60,7 +60,7 @@ public sealed class ServedVideo
         }
         else
         {
-            _private = new(catalogue, subtitles);
+            _private = new(catalogue, presentation);
         }
 
         foreach (var track in catalogue.Tracks)

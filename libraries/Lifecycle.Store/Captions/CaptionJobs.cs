@@ -31,9 +31,7 @@ public sealed class CaptionJobs(LifecycleDatabase database)
 
     /// <summary>SQL: whether viewers get no track of video <c>v</c>, and its owner has deleted none.</summary>
     private const string LacksCaptions = $"""
-        not exists (select from captions c where {CaptionRows.IsOfferedSql})
-        and not exists (select from video_sources
-            where video_id = v.id and source_key is not distinct from v.source_key and cardinality(deleted_captions) > 0)
+        not exists (select from captions c where {CaptionRows.IsOfferedSql}) and not {CaptionRows.HasDeletedSql}
         """;
 
     /// <returns>The new job, or the one that is already transcribing this language.</returns>

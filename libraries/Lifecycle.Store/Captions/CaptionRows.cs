@@ -27,6 +27,12 @@ internal static class CaptionRows
     public const string HasWithheldSql =
         "(select count(*) > 0 from captions c where c.video_id = v.id and c.source_key = coalesce(p.source_key, '') and c.is_withheld)";
 
+    /// <summary>SQL: whether captions of the file that video <c>v</c> serves were deleted.</summary>
+    public const string HasDeletedSql = """
+        exists (select from video_sources s
+            where s.video_id = v.id and s.source_key is not distinct from v.source_key and cardinality(s.deleted_captions) > 0)
+        """;
+
     /// <summary>SQL: whether viewers get track <c>c</c> as captions of video <c>v</c>.</summary>
     public const string IsOfferedSql = $"""
         c.video_id = v.id and c.source_key = coalesce(v.source_key, '') and not c.is_withheld and c.language not like {Descriptions}

@@ -49,6 +49,7 @@ grant select, insert, update on webhook_deliveries to live_api, processing_worke
 grant select on videos, video_versions, early_segments, jobs, edge_copies, streams, live_sessions, live_tracks, live_segments to streaming_api;
 grant select on outlines to streaming_api;
 grant select on described_tracks to streaming_api;
+grant select (video_id, source_key, deleted_captions) on video_sources to streaming_api;
 grant select (id, owner_id, title, visibility, next_start_at, poster_at) on channels to streaming_api;
 grant select, insert, update, delete on live_viewers to streaming_api;
 grant select (job_id) on dead_letters to streaming_api;

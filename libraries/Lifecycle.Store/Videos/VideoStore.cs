@@ -164,7 +164,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             $"""
             select v.state, p.catalogue::text, p.conformance::text, {EdgeCopies.ReadySql}, {AccessSql.Video},
                 v.revision, {ServedRange.Columns}, {PosterStore.ShownSql}, {CaptionRows.TracksSql}, coalesce(p.source_key, ''),
-                {DescribedTracks.Sql}
+                {DescribedTracks.Sql}, {CaptionRows.HasDeletedSql} or {CaptionRows.HasWithheldSql}
             from videos v
             left join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1 and v.state = any($2)
             """,
@@ -183,6 +183,7 @@ public sealed partial class VideoStore(LifecycleDatabase database)
                 Captions = CaptionRows.ReadTracks(row, 11),
                 File = row.GetString(12),
                 DescribedAudio = DescribedTracks.Read(row, 13),
+                HidesClosedCaptions = row.GetBoolean(14),
             },
             ct
         );
@@ -301,6 +302,9 @@ public sealed record PublishedVideo(VideoState State, string? Catalogue, string?
     public SourceRange Range { get; init; }
 
     public IReadOnlyList<CaptionTrack> Captions { get; init; } = [];
+
+    /// <summary>Whether captions were deleted or withheld. The frames can still have them.</summary>
+    public bool HidesClosedCaptions { get; init; }
 
     /// <summary>The poster that the owner chose.</summary>
     public StoredObject? Poster { get; init; }

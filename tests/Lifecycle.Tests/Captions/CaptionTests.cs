@@ -79,11 +79,12 @@ public sealed partial class CaptionTests(AllApis apis) : IClassFixture<AllApis>,
     public async Task Viewers_with_a_token_get_the_track_and_its_corrections()
     {
         await _owner.ExpectAsync($"PATCH videos/{_video}", new { visibility = "private" }, "200");
-        await PublishAsync(5);
+        await PublishAsync(5, hasVideo: true);
         var query = $"?token={(await _owner.PostForJsonAsync($"/api/v1/videos/{_video}/playback-tokens", new { })).Field("token")}";
         using var viewer = LocalClient.Create(new Uri((await apis.GetAsync("Streaming.Api")).Address, $"/stream/{_video}/"));
         var plain = await viewer.GetStringAsync($"manifest{query}", Ct);
         Assert.DoesNotContain("SUBTITLES", plain);
+        Assert.DoesNotContain("CLOSED-CAPTIONS", plain); // a video of an early release can have captions only in its frames
 
         await PutAsync("one", "two", "three", "beyond");
         await ServedAsync("manifest", text =>
@@ -103,7 +104,7 @@ public sealed partial class CaptionTests(AllApis apis) : IClassFixture<AllApis>,
         await PutAsync("corrected");
         await ServedAsync("segment/v1-captions-en.vtt", text => text.Contains("corrected"));
         await _owner.ExpectAsync($"DELETE {Captions}/en", null, "204");
-        await ServedAsync("manifest", text => text == plain);
+        await ServedAsync("manifest", text => text != plain && text.Replace(",CLOSED-CAPTIONS=NONE", "") == plain);
 
         using var sdh = await _owner.PutAsync(
             $"{Captions}/en-x-sdh",
@@ -195,16 +196,20 @@ public sealed partial class CaptionTests(AllApis apis) : IClassFixture<AllApis>,
     }
 
     /// <summary>Ends the next job with a version of one audio track, from a source of six seconds.</summary>
-    private async Task PublishAsync(int seconds, string media = "")
+    private async Task PublishAsync(int seconds, string media = "", bool hasVideo = false)
     {
         const string Stored = """{"key":"k","bytes":1,"sha256":"0123456789abcdef0123456789abcdef","contentType":"video/mp4"}""";
         var outcomes = _store.Get<TaskOutcomes>();
         await outcomes.CompletePlanAsync(await _store.ClaimAsync(), "{}", PlannedWork.Of(0, audio: false), Ct);
         var task = await _store.ClaimAsync();
+        var track = $$"""
+            "timescale":1,"peakBandwidth":1,"averageBandwidth":1,"init":{{Stored}},
+            "segments":[{"object":{{Stored}},"start":0,"duration":{{seconds}}}]
+            """;
+        var video = hasVideo ? $$"""{"name":"360p","codecs":"avc1.64001e",{{track}},"width":640,"height":360,"frameRate":25}""" : "";
         var catalogue = $$"""
-            {"version":{{task.Version}},"durationSeconds":{{seconds}},"video":[],"audio":[{"name":"audio-1","codecs":"mp4a.40.2",
-            "timescale":1,"peakBandwidth":1,"averageBandwidth":1,"language":"en","label":"English","channels":1,"isDefault":true,
-            "init":{{Stored}},"segments":[{"object":{{Stored}},"start":0,"duration":{{seconds}}}]}]}
+            {"version":{{task.Version}},"durationSeconds":{{seconds}},"video":[{{video}}],"audio":[{"name":"audio-1","codecs":"mp4a.40.2",
+            {{track}},"language":"en","label":"English","channels":1,"isDefault":true}]}
             """;
         await outcomes.CompleteFinalAsync(task, new(catalogue, "{}", $$"""{"durationSeconds":6{{media}}}"""), Ct);
     }
