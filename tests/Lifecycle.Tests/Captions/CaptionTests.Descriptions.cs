@@ -38,6 +38,11 @@ public sealed partial class CaptionTests
         using var tokenless = await viewer.GetAsync(file, Ct);
         Assert.Equal(visibility == "private" ? 404 : 200, (int)tokenless.StatusCode);
         Assert.Empty(await FindAsync("blackboard"));
+
+        Uri link = new((await _owner.ExpectAsync("POST share-links", new { video_id = _video }, "201")).Field("url"));
+        using var shared = await apis.Host.Http.SendAsync(HttpMethod.Get, "/api/v1/public/shared", ("X-Share-Link", link.Fragment[1..]));
+        var address = (await shared.JsonAsync()).GetProperty("video").GetProperty("descriptions")[0].Field("url");
+        Assert.Contains("blackboard", await viewer.GetStringAsync(new Uri(viewer.BaseAddress!, address).PathAndQuery, Ct));
     }
 
     [Fact]
