@@ -11,14 +11,19 @@ public static class DescriptionPlanner
     /// <summary>Allows for silence at the end. A file that differs more is probably for another cut, and would be out of step.</summary>
     private const double ToleranceSeconds = 5;
 
+    /// <summary>For a file that fits both a trim and the whole. A wrong guess is out of step, and can play what was cut off.</summary>
+    private const double AmbiguousToleranceSeconds = 1;
+
     /// <summary>Decides by its length which part of the video's file it describes.</summary>
     /// <exception cref="MediaUnusableException">It has no audio, or another length.</exception>
     public static SourceRange RangeOf(MediaPlan file, DescriptionOrder order)
     {
         var seconds = TrackOf(file).EndSeconds;
-        var range = Distance(order.MadeFor) <= Distance(SourceRange.Whole) ? order.MadeFor : SourceRange.Whole;
-        var expected = order.SecondsOf(order.MadeFor);
-        return Distance(range) <= ToleranceSeconds
+        var trim = order.MadeFor.End >= order.SourceSeconds ? order.MadeFor with { End = null } : order.MadeFor;
+        var (range, other) = Distance(trim) <= Distance(SourceRange.Whole) ? (trim, SourceRange.Whole) : (SourceRange.Whole, trim);
+        var isAmbiguous = trim.Start > 0 && Distance(other) <= ToleranceSeconds;
+        var expected = order.SecondsOf(trim);
+        return Distance(range) <= (isAmbiguous ? AmbiguousToleranceSeconds : ToleranceSeconds)
             ? range
             : throw new MediaUnusableException(
                 $"The audio lasts {seconds:0} s, but the video {expected:0} s. Upload a complete mix of the same length."

@@ -26,6 +26,8 @@ public sealed class AudioDescriptionUploads(LifecycleDatabase database, ObjectSt
 {
     public const int MaxLanguages = 8;
 
+    private static readonly TimeSpan _abandonTimeout = TimeSpan.FromSeconds(10);
+
     /// <exception cref="StorageQuotaException">The account has no room.</exception>
     public async Task<DescriptionOutcome> ReceiveAsync(Guid videoId, NewAudioDescription file, Stream content, CancellationToken ct)
     {
@@ -37,8 +39,39 @@ public sealed class AudioDescriptionUploads(LifecycleDatabase database, ObjectSt
 
         using var sha256 = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         await using HashedStream hashed = new(content, sha256);
-        await objects.PutStreamAsync(ObjectKeys.AudioDescription(videoId, id), hashed, file.Bytes, ct);
-        return await CompleteAsync(videoId, id, file, sha256.GetHashAndReset(), ct);
+        DescriptionOutcome? outcome = null;
+        try
+        {
+            await objects.PutStreamAsync(ObjectKeys.AudioDescription(videoId, id), hashed, file.Bytes, ct);
+            outcome = await CompleteAsync(videoId, id, file, sha256.GetHashAndReset(), ct);
+            return outcome.Value;
+        }
+        finally
+        {
+            if (outcome != DescriptionOutcome.Stored)
+            {
+                await AbandonAsync(videoId, id);
+            }
+        }
+    }
+
+    /// <summary>A refused file counts against the quota, and its owner cannot delete it. A late one has also missed its sweep.</summary>
+    private async Task AbandonAsync(Guid videoId, Guid id)
+    {
+        using CancellationTokenSource within = new(_abandonTimeout);
+        var ct = within.Token;
+        try
+        {
+            await using var transaction = await database.BeginAsync(ct);
+            await transaction.LockVideoAsync(videoId, ct);
+            await transaction.Connection.ExecuteAsync("delete from audio_descriptions where id = $1 and state = 'receiving'", [id], ct);
+            await transaction.SweepAsync(videoId, ct);
+            await transaction.CommitAsync(ct);
+        }
+        catch (Exception exception) when (exception is OperationCanceledException || Outages.IsOutage(exception))
+        {
+            // Left to the sweep of the reservation.
+        }
     }
 
     private static Task<bool> IsFullAsync(LifecycleTransaction transaction, Guid videoId, string language, CancellationToken ct) =>

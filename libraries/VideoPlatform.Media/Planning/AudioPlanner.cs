@@ -10,12 +10,8 @@ internal static partial class AudioPlanner
 {
     public static IReadOnlyList<AudioTrackPlan> Plan(SourceReading source, long originTicks, MediaSettings settings)
     {
-        var all = AudioSources.Tracks(source.Original.Audio.Where(stream => TimesOf(stream)?.Count > 0)).ToList();
-        var ordinary = all.Where(track => !IsDescription(track[0])).Take(settings.MaxAudioTracks).ToList();
-        var candidates = ordinary.Count > 0 ? ordinary : all;
-        var preferred = candidates.Find(track => track.Exists(stream => Has(stream, "default"))) ?? candidates.FirstOrDefault();
-        // Descriptions usually come last in a file, where the limit would drop them.
-        var tracks = all.Intersect(all.OrderBy(track => (track != preferred, !IsDescription(track[0]))).Take(settings.MaxAudioTracks));
+        var tracks = KeptTracks(source.Original.Audio.Where(stream => TimesOf(stream)?.Count > 0), settings.MaxAudioTracks);
+        var preferred = Preferred(tracks, settings.MaxAudioTracks);
         var labels = new HashSet<string>();
         return [.. tracks.OrderBy(track => track != preferred).Select(Track)];
 
@@ -50,6 +46,21 @@ internal static partial class AudioPlanner
     }
 
     public static int RateOf(AudioStream stream) => stream.SampleRateHz is 44_100 or 22_050 or 11_025 ? 44_100 : 48_000;
+
+    /// <summary>Applies the limit, in the file's order. Descriptions usually come last in a file, but are not dropped first.</summary>
+    public static List<List<AudioStream>> KeptTracks(IEnumerable<AudioStream> streams, int maxTracks)
+    {
+        var all = AudioSources.Tracks(streams).ToList();
+        var preferred = Preferred(all, maxTracks);
+        return [.. all.Intersect(all.OrderBy(track => (track != preferred, !IsDescription(track[0]))).Take(maxTracks))];
+    }
+
+    private static List<AudioStream>? Preferred(List<List<AudioStream>> tracks, int maxTracks)
+    {
+        var ordinary = tracks.Where(track => !IsDescription(track[0])).Take(maxTracks).ToList();
+        var candidates = ordinary.Count > 0 ? ordinary : tracks;
+        return candidates.Find(track => track.Exists(stream => Has(stream, "default"))) ?? candidates.FirstOrDefault();
+    }
 
     private static bool Has(AudioStream stream, string disposition) => stream.Disposition?.GetValueOrDefault(disposition) == true;
 

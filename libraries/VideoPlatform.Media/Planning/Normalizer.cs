@@ -49,7 +49,7 @@ internal sealed class Normalizer(FfmpegRunner ffmpeg, MediaSettings settings)
     {
         var scan =
             probe.Demuxer == "mpegts" ? await TransportStreamScan.ReadAsync(path, ct) : new(ChangesSampleRate: probe.Demuxer == "aac");
-        var audio = AudioSources.Tracks(probe.Audio).Take(settings.MaxAudioTracks).SelectMany(track => track).ToList();
+        var audio = AudioPlanner.KeptTracks(probe.Audio, settings.MaxAudioTracks).SelectMany(track => track).ToList();
         var progress = new FfmpegProgress("out_time_us", probe.DurationSeconds * 1e6, 0, null);
         var command = FfmpegCommand.Of(settings, Arguments(path, probe, header, lacksTimes, scan, audio, widening), workDir, path);
         var messages = await ffmpeg.RunAsync(command with { OnLine = progress.Accept }, ct);

@@ -14,7 +14,7 @@ public sealed class MarkedDescriptionTests(Studio studio) : IClassFixture<Studio
     public async Task A_marked_track_is_kept_and_signalled_and_is_the_default_only_if_it_is_alone()
     {
         studio.Platform.StartWorker();
-        foreach (var (container, tracks, marked) in new[] { ("mp4", 2, 0), ("ts", 2, 0), ("mkv", 9, 8) })
+        foreach (var (container, tracks, marked) in new[] { ("mp4", 2, 0), ("ts", 9, 8), ("mkv", 9, 8) })
         {
             var video = await UploadAsync(container, tracks, marked);
             var playlist = await studio.Viewer.GetStringAsync($"/stream/{video}/manifest", Ct);

@@ -1,3 +1,7 @@
+using System.IO.Pipelines;
+using Lifecycle.Store.AudioDescriptions;
+using Lifecycle.Store.Limiting;
+using Lifecycle.Store.Moderation;
 using Lifecycle.Store.Versions;
 using Lifecycle.Store.Videos;
 using Testing.Media;
@@ -146,6 +150,8 @@ public sealed class UploadedDescriptionTests(UploadedDescriptionTests.Working wo
         await video.ChangeAsync("PUT /trim", 202, new { start = 4 });
         await video.DescribeAsync(await MixAsync("flac", beepAt: 5));
         await video.BeepsAtAsync(1);
+        await video.DescribeAsync(await MixAsync("flac", beepAt: 1, seconds: 12)); // could start with the trim, or with what it cuts off
+        Assert.StartsWith("ready, failed: The audio lasts 12 s", await video.StatusesAsync());
         await RunToolAsync("audio-descriptions", "add", $"{video.Id}", "eng", await MixAsync("flac", beepAt: 5, seconds: 10));
         await video.BeepsAtAsync(5);
         await video.ChangeAsync("PUT /trim", 202, new { start = 2 });
@@ -158,6 +164,37 @@ public sealed class UploadedDescriptionTests(UploadedDescriptionTests.Working wo
         await RunToolAsync("upload", folder);
         var copy = Assert.Single(await _studio.Store.QueryAsync("select id from videos where id > $1", row => row.GetGuid(0), video.Id));
         await new DescribedVideo(_studio, copy).BeepsAtAsync(3);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task A_description_follows_a_transfer_and_a_file_that_the_new_quota_refuses_is_removed()
+    {
+        await _studio.ChangeOwnerAsync();
+        var (store, video, from) = (_studio.Store, await UploadAsync(_studio), await NewestAccountAsync());
+        var mix = await File.ReadAllBytesAsync(await MixAsync("flac", beepAt: 5), Ct);
+        await video.ChangeAsync($"PUT /audio-descriptions/en?end={Seconds + 1}", 202, mix);
+        var stored = await _studio.SweepAsync(video.Id);
+        Pipe body = new();
+        AudioDescriptionUploads uploads = new(store.Database, _studio.Platform.Objects);
+        var receiving = uploads.ReceiveAsync(video.Id, new("de", null, 1, null), body.Reader.AsStream(), Ct);
+        await Poll.UntilAsync(() => RowsAsync(video), rows => rows == 2, Timely.Within(20), "the reservation");
+
+        await _studio.ChangeOwnerAsync();
+        var to = await NewestAccountAsync();
+        Assert.Equal(1, await new VideoTransfers(store.Database).MoveBatchAsync(from, to, Ct));
+        await store.ExecuteAsync("insert into storage_quotas values ($1, 1)", to);
+        await body.Writer.WriteAsync(new byte[1], Ct);
+        await body.Writer.CompleteAsync();
+
+        await Assert.ThrowsAsync<StorageQuotaException>(() => receiving);
+        await store.ExecuteAsync("delete from storage_quotas where owner_id = $1", to);
+        Assert.Equal(1, await RowsAsync(video));
+        await Poll.UntilAsync(() => _studio.SweepAsync(video.Id), left => left == stored, Timely.Within(20), "the cleanup");
+        Assert.Equal(mix, await _studio.Owner.GetByteArrayAsync($"/api/v1/videos/{video.Id}/audio-descriptions/en", Ct));
+        await video.BeepsAtAsync(5);
+
+        Task<Guid> NewestAccountAsync() => _studio.Store.ScalarAsync<Guid>("select id from users order by created_at desc limit 1");
     }
 
     private Task<long> RowsAsync(DescribedVideo video) =>
