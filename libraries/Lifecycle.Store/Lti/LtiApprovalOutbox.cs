@@ -17,7 +17,7 @@ public sealed class LtiApprovalOutbox(LifecycleDatabase database)
             with claimed as (
                 select d.id, u.owner_id, o.email, o.language
                 from lti_uses d join {LtiUses.Owned} on u.id = d.id join users o on o.id = u.owner_id
-                where d.mail_due <= now() and not d.is_decided and not {LtiUses.IsGranted}
+                where d.mail_due between now() - interval '3 days' and now() and not d.is_decided and not {LtiUses.IsGranted}
                   and o.disabled_at is null and o.email not like '%.invalid'
                 order by d.mail_due limit 1 for no key update of d skip locked)
             update lti_uses d set mail_attempts = mail_attempts + 1,

@@ -19,6 +19,17 @@ public sealed class LtiIdentities(LifecycleDatabase database)
             ct
         );
 
+    /// <summary>An unfinished upload cannot move to another account.</summary>
+    public Task<bool> IsUploadingAsync(Guid userId, CancellationToken ct) =>
+        database.Source.ScalarAsync<bool>(
+            """
+            select exists (
+                select from videos where owner_id = $1 and (state = 'COMPLETING' or (state = 'UPLOADING' and upload_lease > now())))
+            """,
+            [userId],
+            ct
+        );
+
     /// <summary>Moves the person, with this session and the courses, to the account that has made the code.</summary>
     /// <returns>False if the code is invalid, or the person is already connected.</returns>
     public async Task<bool> ConnectAsync(LtiSession session, string code, CancellationToken ct)

@@ -70,6 +70,11 @@ internal static class LtiConnectionRoutes
             return refusal;
         }
 
+        if (await identities.IsUploadingAsync(session.User.Id, ct))
+        {
+            return Problems.Forbidden.ToResult("An upload is unfinished. Connect the account once it has finished or expired.");
+        }
+
         // The videos move first, so that an interrupted request can be repeated.
         int? moved;
         do

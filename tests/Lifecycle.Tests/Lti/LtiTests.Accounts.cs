@@ -100,6 +100,18 @@ public sealed partial class LtiTests
     }
 
     [Fact]
+    public async Task Connecting_is_refused_during_an_upload()
+    {
+        var launch = await LaunchAsync("teacher 2", "b");
+        using var uploader = _host.Client((await launch.ExpectAsync("POST lti/session/upload-token", null, "201")).Field("token"));
+        using var begun = await uploader.SendAsync(HttpMethod.Post, "/files", ("Tus-Resumable", "1.0.0"), ("Upload-Length", "100000"));
+        begun.EnsureSuccessStatusCode();
+        var code = await _owner.ExpectAsync("POST auth/lti/connections", null, "201");
+
+        Assert.Contains("unfinished", (await launch.ExpectAsync("POST lti/session/account", code, "403 forbidden")).Field("detail"));
+    }
+
+    [Fact]
     public async Task A_password_reset_disconnects_the_account()
     {
         var token = AccessSteps.TokenOf((await _admin.ExpectAsync($"POST users/{_ownerId}/reset-link", null, "201")).Field("url"));

@@ -6,6 +6,7 @@ public sealed partial class LtiTests
     [InlineData(200, """[{"userId":"pupil","resultScore":8,"resultMaximum":10}]""", "kept")]
     [InlineData(200, """[{"userId":"pupil","resultScore":"0.4"}]""", "kept")]
     [InlineData(200, """[null,{"userId":"other","resultScore":1},{"userId":"pupil","resultScore":1,"resultMaximum":0}]""", "sent")]
+    [InlineData(403, "", "sent")]
     [InlineData(404, "", "sent")]
     [InlineData(503, "", "retried")]
     public async Task A_learner_whose_records_were_lost_keeps_a_higher_grade(int status, string results, string expected)

@@ -70,9 +70,9 @@ internal sealed class Gradebook(LmsHttp http, LmsTokens tokens, TimeProvider tim
                 ? results.EnumerateArray().Where(each => each.TextAt("userId") == score.Subject).Max(PercentOf)
                 : null;
         }
-        catch (LtiException failure) when (failure is { IsOutage: false } or { Status: Status404NotFound })
+        catch (LtiException failure) when (failure is { IsOutage: false } or { Status: (< 500 and not (401 or 408 or 429)) or 501 })
         {
-            return null;
+            return null; // no retry would change that, and the score must still arrive
         }
     }
 }
