@@ -26,7 +26,18 @@ public sealed class MinimalRunTests
         Assert.NotEmpty((await account.PlayAsync(video, Smoke.Within)).Video);
         using var nodes = await account.Http.GetAsync("/videos", Ct);
         Assert.Equal(HttpStatusCode.ServiceUnavailable, nodes.StatusCode);
-        Assert.Contains("<main", await account.Http.GetStringAsync("/", Ct), StringComparison.Ordinal);
+        var page = await account.Http.GetStringAsync("/", Ct);
+        var script = page.Split('"').First(value => value.StartsWith("/assets/app.", StringComparison.Ordinal));
+        foreach (var encoding in (string[])["gzip", "identity"])
+        {
+            using var cached = await Poll.UntilAsync(
+                () => account.Http.SendAsync(HttpMethod.Get, script, ("Accept-Encoding", encoding)),
+                response => response.Headers.GetValues("X-Cache-Status").Single() == "HIT",
+                Timely.Within(5),
+                "the gateway's copy"
+            );
+            Assert.Equal(encoding, cached.Content.Headers.ContentEncoding.SingleOrDefault("identity"));
+        }
 
         var link = run.Output.Split().Last(word => word.Contains("/login?t=", StringComparison.Ordinal));
         Assert.StartsWith($"{addresses["dashboard"]}/", link, StringComparison.Ordinal);
