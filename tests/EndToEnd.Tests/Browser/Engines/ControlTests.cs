@@ -46,7 +46,7 @@ public sealed class ControlTests(Platform platform)
         await using var watcher = await Watcher.OpenAsync(engine);
         await watcher.GoAsync(platform, $"/embed/{video}");
         await watcher.PlayAsync();
-        watcher.Run("video.pause(); video.currentTime = 0.5; player.style = '--media-tooltip-display: none'");
+        watcher.Run("video.pause(); video.currentTime = 0.5; document.body.style = '--media-tooltip-display: none'");
         watcher.Click("media-captions-button");
         await watcher.UntilAsync("captions().activeCues.length && !video.seeking");
         foreach (var height in new[] { 200, 540 })
