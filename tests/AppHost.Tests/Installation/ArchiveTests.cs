@@ -13,6 +13,7 @@ public sealed class ArchiveTests
           compose*) env > "$HOME/variables"; [[ -z $IS_PORT_USED ]] ;;
           *reset-password*) echo https://host/web/reset#token ;;
           exec*timeout*) echo 'HTTP/1.1 200 OK' ;;
+          *openssl*) printf -- '-----BEGIN PRIVATE KEY-----\nsecret\n-----END PRIVATE KEY-----\n%s' "$ERROR"; [[ -z $ERROR ]] ;;
           ps*) echo container ;;
         esac
         """;
@@ -54,6 +55,18 @@ public sealed class ArchiveTests
         ExpectAsync("for used in yes '' ''; do IS_PORT_USED=$used ./start host | grep -c '#token'; done; true", "0", "1", "0");
 
     [Fact]
+    public Task The_host_can_have_a_port_and_later_starts_ignore_it() =>
+        ExpectAsync(
+            "./start host:8443 > out && ./start '' > out && ./start https://other/ > out && grep -E '^(PUBLIC|INGEST)_URL' .env",
+            "PUBLIC_URL=https://host:8443",
+            "INGEST_URL=rtmp://host:1935/live"
+        );
+
+    [Fact]
+    public Task A_failure_to_make_the_certificate_is_shown_without_the_key() =>
+        ExpectAsync("ERROR=broken ./start host |& grep -oE 'secret|broken'", "broken");
+
+    [Fact]
     public Task Without_the_file_an_image_comes_from_the_registry_of_the_release() =>
         ExpectAsync("rm ~/*.zst; VERSION=9 ./verify; grep ^pull ~/calls", "pull registry.test/video/backup:1.2.3");
 
@@ -73,7 +86,8 @@ public sealed class ArchiveTests
     [InlineData("echo CHUNK_STORE=yes > .env; ./start host", "true or false")]
     [InlineData("echo CHUNK_STORE=false > .env; ./replace storage-node-1", "switched off")]
     [InlineData("VOLUMES=v ./start host", "already has a deployment")]
-    [InlineData("./start https://host/", "name or IPv4 address only")]
+    [InlineData("./start https://host/", "name or IPv4 address")]
+    [InlineData("./start", "name or IPv4 address")]
     public Task A_mistake_is_explained_before_a_container_changes(string command, string reason) =>
         ExpectAsync($"{command} &> out; echo $?; grep -sE '^(compose|stop|load)' ~/calls; grep -o '{reason}' out", "1", reason);
 
