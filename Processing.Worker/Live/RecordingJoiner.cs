@@ -26,7 +26,7 @@ internal sealed class RecordingJoiner(FfmpegRunner ffmpeg, ScratchSpace scratch)
         // Each part is deleted after it was appended, so only the largest needs room twice more.
         var sizes = paths.ConvertAll(path => new FileInfo(path).Length);
         scratch.Admit(2 * (isAv1 ? sizes.Sum() : sizes.Max()), heldBytes: sizes.Sum());
-        var source = Path.Combine(folder, "source");
+        var source = Path.Combine(folder, isAv1 ? "source.mkv" : "source.ts");
         await using FileStream joined = new(source, FileMode.Create, FileAccess.Write);
         if (isAv1)
         {

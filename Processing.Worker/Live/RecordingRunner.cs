@@ -44,7 +44,7 @@ internal sealed partial class RecordingRunner(
 
             await objects.PutFileAsync(key, path, "application/octet-stream", stop.Token);
             await faults.PassAsync(FaultPoint.LiveRecordingStored, stop.Token);
-            var finished = await recordings.FinishAsync(session, bytes, losses.Describe(), stop.Token);
+            var finished = await recordings.FinishAsync(session, bytes, Path.GetExtension(path), losses.Describe(), stop.Token);
             Log.Ended(logger, session.StreamId, session.VideoId, finished, bytes);
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)

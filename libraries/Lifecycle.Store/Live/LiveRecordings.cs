@@ -61,9 +61,10 @@ public sealed class LiveRecordings(LifecycleDatabase database, StreamTransitions
     /// stream's owner owns the video, which has the stream's visibility. The daily quota is not checked: a broadcast that was allowed to
     /// start is kept.
     /// </summary>
+    /// <param name="extension">Of the source, with its dot. A download or an export would not open without it.</param>
     /// <param name="losses">What the recording lacks. They become the video's warnings, and an event.</param>
     /// <returns><see langword="false"/> if another worker holds the recording.</returns>
-    public async Task<bool> FinishAsync(ClaimedSession session, long bytes, string[] losses, CancellationToken ct)
+    public async Task<bool> FinishAsync(ClaimedSession session, long bytes, string extension, string[] losses, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         if (
@@ -80,7 +81,7 @@ public sealed class LiveRecordings(LifecycleDatabase database, StreamTransitions
             """
             with begun as (
                 insert into videos (id, state, file_name, title, source_bytes, trace_parent, owner_id, client, privacy, recording_losses)
-                select video_id, $2, left(title, $3), title, $4, trace_parent, owner_id, client,
+                select video_id, $2, left(title, $3) || $9, title, $4, trace_parent, owner_id, client,
                     case when has_private_recording then 'private'
                         when metadata ->> 'visibility' in ('private', 'unlisted', 'public') then metadata ->> 'visibility'
                         when owner_id is null then $7 else $6 end, nullif($8::text[], '{}')
@@ -90,12 +91,13 @@ public sealed class LiveRecordings(LifecycleDatabase database, StreamTransitions
             [
                 session.StreamId,
                 state,
-                Limits.FileNameChars,
+                Limits.FileNameChars - extension.Length,
                 bytes,
                 nameof(VideoTrigger.UploadBegun),
                 options.Value.DefaultVisibility,
                 options.Value.OwnerlessVisibility,
                 losses,
+                extension,
             ],
             ct
         );

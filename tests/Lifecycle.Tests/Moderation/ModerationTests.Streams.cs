@@ -82,6 +82,6 @@ public sealed partial class ModerationTests
             new(Options.Create(new StreamOptions())),
             Options.Create(new VideoOptions())
         );
-        Assert.True(await recordings.FinishAsync(new(id, LiveSessionState.Recording, 1, 1, 1, true, [], video, null), 700, [], Ct));
+        Assert.True(await recordings.FinishAsync(new(id, LiveSessionState.Recording, 1, 1, 1, true, [], video, null), 700, ".ts", [], Ct));
     }
 }

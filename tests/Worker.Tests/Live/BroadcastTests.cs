@@ -50,7 +50,7 @@ public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
             (int)(21.3 * 48_000 / 1024)
         );
         Assert.InRange(await RecordedSecondsAsync(id), 20.5, 21.5);
-        Assert.Equal("A match", await Store.ScalarAsync<string>("select file_name from videos"));
+        Assert.Equal("A match.ts", await Store.ScalarAsync<string>("select file_name from videos"));
         Assert.Equal("A match", await Store.ScalarAsync<string>("select title from videos"));
     }
 

@@ -317,8 +317,8 @@ public sealed class SessionTests(Servers servers) : IAsyncLifetime
         var session = await ClaimAsync();
         using MemoryStream content = new([1, 2, 3]);
         await _store.Get<ObjectStore>().PutAsync(ObjectKeys.StreamOutput(id, 1, "x"), content, Ct);
-        Assert.True(await _recordings.FinishAsync(session, 188, [], Ct));
-        Assert.False(await _recordings.FinishAsync(session, 188, [], Ct));
+        Assert.True(await _recordings.FinishAsync(session, 188, ".ts", [], Ct));
+        Assert.False(await _recordings.FinishAsync(session, 188, ".ts", [], Ct));
         var video = Guid.Parse((await _store.StreamAsync(id, "video_id"))!);
         Assert.Equal("UPLOADED", await _store.ScalarAsync<string>("select state from videos where id = $1", video));
         Assert.Equal(3, await _store.ScalarAsync<long>("select count(*) from video_history where video_id = $1", video));
