@@ -86,8 +86,9 @@ count_variable() { echo "$(tr a-z- A-Z_ <<< "$1")_COUNT"; }
 
 # is_wanted SERVICE: whether this deployment runs it.
 is_wanted() {
+  [[ $(value "$(count_variable "$1")") != 0 ]] || return 1
   case $1 in
-    storage-* | smart-client) $chunk_store && [[ $(value "$(count_variable "$1")") != 0 ]] ;;
+    storage-* | smart-client) $chunk_store ;;
     mediamtx) [[ -n $(value MEDIAMTX_HOST) ]] ;;
     *) ! is_replaced "$1" ;;
   esac

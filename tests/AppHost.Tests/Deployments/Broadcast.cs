@@ -10,7 +10,7 @@ namespace AppHost.Tests.Deployments;
 /// <summary>A live stream of an account, to which ffmpeg pushes a test picture until this is disposed.</summary>
 internal sealed class Broadcast : IDisposable
 {
-    private const int MaxSeconds = 1200;
+    private const int MaxSeconds = 3600;
 
     private static readonly TimeSpan _startsWithin = TimeSpan.FromMinutes(1);
 

@@ -86,6 +86,7 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
 
         Assert.NotEmpty(await Smoke.PlayChunksAsync(stack.SmartClient, await _account.UploadChunksAsync(_clip)));
         await traffic.FinishAsync();
+        await stack.RunAsync("deploy/replace ingest"); // last, because it disconnects the broadcast
     }
 
     [Fact]

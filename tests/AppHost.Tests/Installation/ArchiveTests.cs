@@ -14,6 +14,7 @@ public sealed class ArchiveTests
           *reset-password*) echo https://host/web/reset#token ;;
           exec*timeout*) echo 'HTTP/1.1 200 OK' ;;
           *openssl*) printf -- '-----BEGIN PRIVATE KEY-----\nsecret\n-----END PRIVATE KEY-----\n%s' "$ERROR"; [[ -z $ERROR ]] ;;
+          exec*tls.key) [[ -z $IS_KEY_UNREADABLE ]] ;;
           ps*) echo container ;;
         esac
         """;
@@ -65,6 +66,14 @@ public sealed class ArchiveTests
     [Fact]
     public Task A_failure_to_make_the_certificate_is_shown_without_the_key() =>
         ExpectAsync("ERROR=broken ./start host |& grep -oE 'secret|broken'", "broken");
+
+    [Fact]
+    public Task A_key_that_the_gateway_cannot_read_is_reported() =>
+        ExpectAsync("for each in '' yes; do IS_KEY_UNREADABLE=$each ./start host |& grep -c 'HTTPS fails'; done", "0", "1");
+
+    [Fact]
+    public Task A_store_with_the_count_0_is_not_started() =>
+        ExpectAsync("echo MINIO_COUNT=0 > .env; ./start host > out; grep -o 'up -d.*gateway' ~/calls", "up -d postgres messaging gateway");
 
     [Fact]
     public Task Without_the_file_an_image_comes_from_the_registry_of_the_release() =>
