@@ -447,7 +447,7 @@ services:
     mem_limit: ${WEB_MEMORY:-512m}
     deploy:
       replicas: ${WEB_REPLICAS:-1}
-    volumes: ["web-tmp:/tmp"]
+    volumes: ["web-tmp:/tmp", "./authorities:/authorities:ro"]
     environment:
       OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
       ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"

@@ -261,7 +261,7 @@ internal sealed partial class ComposeFile(JsonNode manifest)
             .. mounts.Select(mount => $"{mount.Volume}:{mount.Target}"),
             .. name == "gateway" ? (string[])["./private/certificates:/certificates:ro"] : [],
             .. name == "ingest" ? (string[])["./${RTMPS_FOLDER:-authorities}:/certificates:ro"] : [], // the key, only if it is needed
-            .. name == "ingest" || $"{resource["env"]}".Contains("ConnectionStrings__", StringComparison.Ordinal)
+            .. name is "ingest" or "web" || $"{resource["env"]}".Contains("ConnectionStrings__", StringComparison.Ordinal)
                 ? (string[])["./authorities:/authorities:ro"]
                 : [],
         ];
