@@ -108,14 +108,6 @@ internal static class FirstFrameBench
         Session.Print($"{string.Join(", ", tasks)}, first frame {seconds:0.00}");
     }
 
-    /// <summary>Compares the time from POST to READY with an opening to the time without.</summary>
-    public static async Task<double> OpeningAsync(Session session, CancellationToken ct)
-    {
-        var source = await Sources.VideoAsync(session, Size, 60, noise: 6, ct, Bitrate);
-        var (with, without) = await Transcoding.CompareAsync(session, new(), new(HasOpening: false), source, pairs: 11, ct);
-        return Transcoding.Ratio(with, without);
-    }
-
     /// <summary>Uploads a video and shows its first frame as soon as its status says that it can be played.</summary>
     private static async Task<(Guid Video, double Seconds)> PlayAsync(
         Session session,

@@ -25,13 +25,11 @@ namespace Bench;
 /// <param name="UploadSettings">Additional settings of Upload.Api.</param>
 /// <param name="AsShipped">Has the default settings, all limits and the dashboard.</param>
 /// <param name="ApiReplicas">Number of Upload.Api processes, and of Streaming.Api processes.</param>
-/// <param name="HasOpening">Whether plans begin with a small rendition, for early playback.</param>
 public sealed record PlatformOptions(
     string? PeerFiles = null,
     IReadOnlyDictionary<string, string>? UploadSettings = null,
     bool AsShipped = false,
-    int ApiReplicas = 2,
-    bool HasOpening = true
+    int ApiReplicas = 2
 )
 {
     public int Workers { get; init; } = 2;
@@ -80,7 +78,6 @@ public sealed class Platform : IAsyncDisposable
         Platform platform = new(
             await AppHostRun.CreateAsync(
                 [
-                    "--ChunkStore:Open=true",
                     $"--Replicas:processing-worker={options.Workers}",
                     .. options.IsMinimal ? (string[])["--Minimal=true"] : [],
                     $"--Replicas:upload-api={options.ApiReplicas}",
@@ -111,11 +108,6 @@ public sealed class Platform : IAsyncDisposable
             ["Worker__Threads"] = "1",
             ["Encoding__Optimize"] = "off",
         };
-        if (!options.HasOpening)
-        {
-            worker["Worker__OpeningSegments"] = "0";
-        }
-
         foreach (var (i, height) in options.Ladder.Index())
         {
             worker[$"Worker__Heights__{i}"] = height.ToString(CultureInfo.InvariantCulture);

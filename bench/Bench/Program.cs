@@ -9,7 +9,6 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
 {
     ["transcode"] = TranscodeBench.RunAsync,
     ["first-frame"] = FirstFrameBench.RunAsync,
-    ["opening"] = FirstFrameBench.OpeningAsync,
     ["seek"] = SeekBench.RunAsync,
     ["segments"] = SegmentsBench.RunAsync,
     ["private"] = PrivateBench.RunAsync,
@@ -22,7 +21,6 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["transcripts"] = TranscriptsBench.RunAsync,
     ["members"] = MembersBench.RunAsync,
     ["start"] = PlatformStartBench.RunAsync,
-    ["startup"] = PlaybackStartBench.RunAsync,
     ["attack"] = AttackBench.RunAsync,
     ["idle"] = IdleBench.RunAsync,
     ["large"] = LargeBench.RunAsync,
