@@ -11,12 +11,7 @@ internal sealed class FolderPlace(string root) : IBackupPlace
     public async Task WriteAsync(string name, Stream content, long? bytes, CancellationToken ct)
     {
         var path = PathOf(name);
-        if (!Directory.Exists(root))
-        {
-            FileRights.CreatePrivateFolder(root);
-        }
-
-        FileRights.CreatePrivateFolder(Path.GetDirectoryName(path)!);
+        CreateFolder(Path.GetDirectoryName(path)!);
         var incomplete = path + Incomplete;
         try
         {
@@ -67,6 +62,22 @@ internal sealed class FolderPlace(string root) : IBackupPlace
     }
 
     public Task FlushAsync(CancellationToken ct) => Task.Run(() => Disks.FlushTree(root), ct).WaitAsync(ct);
+
+    /// <summary>Creates the folders one by one, because only the last of a path would get the mode.</summary>
+    private void CreateFolder(string folder)
+    {
+        if (Directory.Exists(folder))
+        {
+            return;
+        }
+
+        if (folder.Length > root.Length)
+        {
+            CreateFolder(Path.GetDirectoryName(folder)!);
+        }
+
+        FileRights.CreatePrivateFolder(folder);
+    }
 
     /// <exception cref="InvalidDataException">The name leads out of the folder.</exception>
     private string PathOf(string name) =>
