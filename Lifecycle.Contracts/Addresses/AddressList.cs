@@ -25,8 +25,11 @@ public static partial class AddressList
             throw new FormatException("The list has no email address.");
         }
 
-        var header = above.FindLast(row => Array.Exists(row.Cells, Heading().IsMatch));
-        int? only = string.IsNullOrWhiteSpace(column) ? null : IndexOf(column.Trim(), above);
+        var heading = string.IsNullOrWhiteSpace(column) ? null : column.Trim();
+        var header = above.FindLast(row =>
+            Array.Exists(row.Cells, Heading().IsMatch) || row.Cells.Contains(heading, StringComparer.OrdinalIgnoreCase)
+        );
+        int? only = heading is null ? null : IndexOf(heading, above);
 
         // A class list can also have the parents' addresses.
         if (only is null && above.Exists(row => row.Cells.Length > 1) && rows.Exists(HasSeveralColumns))

@@ -18,6 +18,7 @@ public sealed class AddressListTests
     )]
     [InlineData("Login,Email\na@x.de,A@x.de", null, "1 header, 2 a@x.de")]
     [InlineData("Name,Parent,Email\n\"Doe, Jo\",p@x.de,a@x.de", "email", "1 header, 2 a@x.de")]
+    [InlineData("Pupil,Parent\na@x.de,p@x.de", "pupil", "1 header, 2 a@x.de")]
     [InlineData("p@x.de\ta@x.de", "2", "1 a@x.de")]
     [InlineData("\"Jo;a@x.de\nb@x.de", null, "1 a@x.de, 2 b@x.de")]
     public void Every_line_is_accounted_for(string text, string? column, string expected) =>
