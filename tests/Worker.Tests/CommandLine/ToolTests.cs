@@ -61,7 +61,7 @@ public sealed class ToolTests(Servers servers)
         Assert.Equal(17, library.Count(fact => fact.Contains("Grüß Gott", StringComparison.Ordinal)));
         Assert.Contains("../É 3|../É 0", library);
 
-        await first.RunAsync(0, "export", _export);
+        Assert.DoesNotContain("token=", await first.RunAsync(0, "export", _export), StringComparison.Ordinal);
         await using ToolPlatform second = new(await servers.CreateStoreAsync(Ct));
         await second.StartApiAsync();
         await second.RegisterAsync();

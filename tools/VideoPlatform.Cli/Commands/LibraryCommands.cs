@@ -56,7 +56,7 @@ internal static class LibraryCommands
             [folder],
             (call, ct) =>
             {
-                MoveReport report = new(call.Print);
+                MoveReport report = new(call.Print) { PrintsTokens = false };
                 return report.ConcludeAsync(new LibraryExport(call.Client, report, call.Get(folder)).RunAsync(ct));
             }
         );

@@ -20,12 +20,16 @@ internal sealed class MoveReport(Printer print)
 
     public Printer Print => print;
 
+    /// <summary>Whether a private video's link has its playback token. An export's lines often end up in a log or a mail.</summary>
+    public bool PrintsTokens { get; init; } = true;
+
     public IEnumerable<MovedFile> Files => _files.Values;
 
     public void Add(string file, string outcome, Video? video = null, string? shownAs = null, string? detail = null)
     {
         _files[file] = new(file, outcome, video?.Id, video?.Status, video?.Playback?.Watch, Detail: detail);
-        string?[] columns = [(shownAs ?? outcome).PadRight(8), file, video?.Playback?.Watch ?? video?.Id.ToString(), detail];
+        var link = PrintsTokens ? video?.Playback?.Watch : video?.Playback?.Watch?.Split('?')[0];
+        string?[] columns = [(shownAs ?? outcome).PadRight(8), file, link ?? video?.Id.ToString(), detail];
         print.Line(string.Join("  ", columns.OfType<string>()));
     }
 
