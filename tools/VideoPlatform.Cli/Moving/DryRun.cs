@@ -56,7 +56,7 @@ internal sealed class DryRun(VideoPlatformClient? client, MoveReport report)
         var (files, _, fields, note) = file;
         string?[] facts =
         [
-            $"The video \"{fields.Title ?? Path.GetFileNameWithoutExtension(file.Filename)}\"",
+            $"The video \"{fields.Title ?? file.Filename}\"",
             file.IsAtMostUnlisted ? "at most unlisted" : fields.Visibility,
             fields.CreatedAt is { } date ? $"of {date:yyyy-MM-dd}" : null,
             fields.Tags is [_, ..] ? $"tags {fields.Tags.Length}" : null,
