@@ -35,7 +35,17 @@ public sealed partial class SchemaMigrations(NpgsqlDataSource database, ILogger<
     public async Task<string?> FindMissingAsync(CancellationToken ct)
     {
         await using var connection = await database.OpenConnectionAsync(ct);
-        var applied = await AppliedAsync(connection, ct);
+        Dictionary<string, string> applied;
+        try
+        {
+            applied = await AppliedAsync(connection, ct);
+        }
+        catch (PostgresException exception) when (exception.SqlState == PostgresErrorCodes.RaiseException)
+        {
+            // Migration 051 committed after the table's name was read. That name now belongs to the view that refuses older releases.
+            applied = await AppliedAsync(connection, ct);
+        }
+
         return Scripts().Select(script => script.Name).FirstOrDefault(name => !applied.ContainsKey(name));
     }
 

@@ -1,3 +1,4 @@
+using Lifecycle.Store.Database;
 using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
 using VideoPlatform.Data;
@@ -31,5 +32,24 @@ public sealed class MigrationTests(Servers servers)
 
         Task<long> WaitingAsync(long count) =>
             Poll.UntilAsync(() => source.ScalarAsync<long>(Waiting, [], Ct), seen => seen == count, _within, $"{count} waiting statements");
+    }
+
+    [Fact]
+    public async Task A_service_that_waits_during_the_step_to_format_4_is_not_refused_as_an_older_release()
+    {
+        await using var source = NpgsqlDataSource.Create(await MigratedDatabase.CreateAsync(servers.Postgres, PlatformDatabase.Videos, Ct));
+        await using var migration = await source.OpenConnectionAsync(Ct);
+        await migration.ExecuteAsync("alter view schema_migrations rename to refusal", [], Ct);
+        await migration.ExecuteAsync("alter table applied_migrations rename to schema_migrations", [], Ct);
+        await using var transaction = await migration.BeginTransactionAsync(Ct);
+        await migration.ExecuteAsync("alter table schema_migrations rename to applied_migrations", [], Ct);
+        await migration.ExecuteAsync("alter view refusal rename to schema_migrations", [], Ct);
+        SchemaMigrations service = new(source, NullLogger<SchemaMigrations>.Instance, typeof(LifecycleDatabase).Assembly);
+
+        var missing = service.FindMissingAsync(Ct);
+        await Poll.UntilAsync(() => source.ScalarAsync<long>(Waiting, [], Ct), seen => seen == 1, _within, "the waiting service");
+        await transaction.CommitAsync(Ct);
+
+        Assert.Null(await missing);
     }
 }
