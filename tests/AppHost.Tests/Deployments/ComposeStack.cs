@@ -41,7 +41,9 @@ public sealed partial class ComposeStack : IAsyncLifetime
                 "CHUNK_STORE=true",
                 "PROCESSING_WORKER_REPLICAS=2",
                 .. _ports.Select(port =>
-                    $"{port.Key}={(port.Key is "HTTPS_PORT" or "HTTP_PORT" or "INGEST_PORT" or "RTMPS_PORT" ? "127.0.0.1:" : "")}{port.Value}"
+                    port.Key is "HTTPS_PORT" or "HTTP_PORT" or "INGEST_PORT" or "RTMPS_PORT"
+                        ? $"{port.Key}=127.0.0.1:{port.Value}"
+                        : $"{port.Key}={port.Value}"
                 ),
             ],
             Ct
