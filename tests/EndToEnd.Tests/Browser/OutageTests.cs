@@ -36,7 +36,7 @@ public sealed class OutageTests(Platform platform)
         await uploader.Page.GotoAsync("/upload");
         await library.Page.GotoAsync("/library");
         await viewer.PlayAsync();
-        await viewer.TypeAsync(viewer.Page.GetByLabel("Description"), "Not saved yet");
+        await viewer.TypeAsync(viewer.Page.Locator("textarea[name=description]"), "Not saved yet");
         var clip = await Library.ShortClipAsync();
         foreach (var (number, resource) in platform.Running.Index())
         {
