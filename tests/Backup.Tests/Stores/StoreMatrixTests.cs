@@ -64,16 +64,7 @@ public sealed class StoreMatrixTests(Servers servers)
         {
             await using ProductProcess tests = new(
                 Repository.ProgramOf(assembly),
-                [
-                    "-noColor",
-                    "-noLogo",
-                    "-preEnumerateTheories",
-                    "-notrait",
-                    "Category=Long",
-                    "-notrait",
-                    "Category=Thorough",
-                    .. selection,
-                ],
+                ["-noColor", "-noLogo", "-preEnumerateTheories", "-notrait", "Category=Long", .. selection],
                 servers.Variables.Select(variable => variable.Value == servers.Storage ? (variable.Name, storage) : variable)
             );
             await tests.ExitedAsync();
