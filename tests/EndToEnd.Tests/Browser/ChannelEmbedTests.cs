@@ -44,7 +44,7 @@ public sealed class ChannelEmbedTests(Platform platform)
         await page.GetByRole(AriaRole.Button, new() { Name = "Rehearse", Exact = true }).WaitForAsync();
         string[] videos = [await BroadcastAsync(WatchAsync), await BroadcastAsync(WatchAsync)];
 
-        await EmbedAsync($"video?.src.includes('{videos[1]}') && video.duration > 1");
+        await EmbedAsync($"video?.src?.includes('{videos[1]}') && video.duration > 1");
         Assert.Equal(
             videos,
             (await account.GetAsync($"/api/v1/playlists/{playlist}")).GetProperty("video_ids").EnumerateArray().Select(id => $"{id}")
@@ -54,7 +54,7 @@ public sealed class ChannelEmbedTests(Platform platform)
         await ChooseAsync("private");
         await EmbedAsync("!video && text.includes('This stream is unavailable')");
         await ChooseAsync("public");
-        await EmbedAsync($"video?.src.includes('{videos[1]}') && video.duration > 1 && !text.includes('This stream is unavailable')");
+        await EmbedAsync($"video?.src?.includes('{videos[1]}') && video.duration > 1 && !text.includes('This stream is unavailable')");
 
         async Task ChooseAsync(string visibility)
         {
@@ -65,7 +65,7 @@ public sealed class ChannelEmbedTests(Platform platform)
         async Task WatchAsync(string id)
         {
             await EmbedAsync(
-                $"video?.src.includes('{id}') && video.muted && !video.paused && video.played.length && text.includes('1 watching')"
+                $"video?.src?.includes('{id}') && video.muted && !video.paused && video.played.length && text.includes('1 watching')"
             );
             Assert.Contains("Sunday match", $"{await account.GetAsync("/api/v1/public/broadcasts")}", StringComparison.Ordinal);
         }
