@@ -6,8 +6,19 @@ using Microsoft.Playwright;
 namespace EndToEnd.Tests.Browser;
 
 [Trait("Category", "Browser")]
-public sealed class ChannelEmbedTests(Platform platform)
+public sealed class ChannelEmbedTests(Platform platform) : IAsyncDisposable
 {
+    private string? _channel;
+
+    /// <summary>After a failure, a broadcast would keep its worker from the other tests for the whole reconnect window.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        if (_channel is not null)
+        {
+            await platform.Admin.PostForJsonAsync($"{_channel}/end", null);
+        }
+    }
+
     [Fact]
     public async Task An_embed_on_another_origin_shows_two_broadcasts_on_one_key_and_no_rehearsal_without_a_reload()
     {
@@ -24,7 +35,7 @@ public sealed class ChannelEmbedTests(Platform platform)
         await page.Locator("[name=reconnect]").FillAsync("1800");
         await owner.PressAsync("Save");
         await page.GetByText("Saved.").First.WaitForAsync();
-        var channel = $"/api/v1{new Uri(page.Url).AbsolutePath}";
+        var channel = _channel = $"/api/v1{new Uri(page.Url).AbsolutePath}";
         var push = $"{(await account.GetAsync(channel)).GetProperty("pushUrl")}";
 
         var code = await page.GetByLabel("Embed code").InputValueAsync();
