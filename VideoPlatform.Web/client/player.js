@@ -12,6 +12,7 @@ import { captions, speed } from './player/choices.ts';
 import { codecs } from './player/codecs.ts';
 import { cues } from './player/cues.ts';
 import { descriptions } from './player/descriptions.ts';
+import { discontinuities } from './player/discontinuities.ts';
 import { isEarly, seekable } from './player/early.ts';
 import { failures } from './player/failures.js';
 import { focus } from './player/focus.ts';
@@ -63,6 +64,7 @@ function prepare(player) {
   if (!isLive) speed(player, video);
   seekable(video);
   latency(player, video);
+  if (isLive) discontinuities(video);
   beacon(player, video);
   const play = () => playAlone(video, () => show('muted'));
   remoteControl(player, video, play);

@@ -1,4 +1,5 @@
 using EndToEnd.Tests.Live;
+using Microsoft.Playwright;
 using Testing.Media;
 
 namespace EndToEnd.Tests.Browser;
@@ -40,5 +41,43 @@ public sealed class LowLatencyPlaybackTests(Platform platform)
         await broadcaster.FinishAsync();
         await platform.HealthyAsync();
         await stream.RecordedAsync();
+    }
+
+    [Fact]
+    public async Task The_player_continues_after_a_reconnect_that_follows_a_very_short_segment()
+    {
+        await Pool.IdleAsync(platform);
+        using var account = await Account.NewAsync(platform);
+        var clip = await CaptionedPush.PlainAsync(25);
+        var stream = await TestStream.ProvisionedAsync(platform, account, metadata: new { latency = "low" });
+        await using var visitor = await Visitor.OpenAsync(platform);
+        await visitor.Page.RouteAsync("**/manifest/audio*", HoldUntilTheVideoContinuesAsync);
+
+        var first = PushAsync(frames: 304); // six segments and four frames
+        await stream.StatusAsync("LIVE", Timely.Within(60));
+        await visitor.Page.GotoAsync($"/live/{stream.Id}");
+        await first;
+        await PushAsync(frames: 250);
+
+        await visitor.VideoAsync("video.currentTime > 18 && video.played.start(0) < 12");
+        await visitor.Page.UnrouteAllAsync(new() { Behavior = UnrouteBehavior.IgnoreErrors });
+        await stream.RecordedAsync();
+
+        async Task PushAsync(int frames)
+        {
+            string[] output = [.. $"-frames:v {frames} -an -c copy -f flv".Split(' '), await stream.PushUrlAsync()];
+            await Tool.CheckedAsync("ffmpeg", [.. "-nostdin -v error -re -stream_loop -1 -i".Split(' '), clip, .. output]);
+        }
+
+        async Task HoldUntilTheVideoContinuesAsync(IRoute route)
+        {
+            var playlist = await (await route.FetchAsync()).TextAsync();
+            if (playlist.Contains("#EXT-X-DISCONTINUITY\n", StringComparison.Ordinal))
+            {
+                await visitor.VideoAsync("video.api.latestLevelDetails.fragments.some(({ cc, endPTS }) => cc && endPTS)");
+            }
+
+            await route.ContinueAsync();
+        }
     }
 }
