@@ -74,7 +74,7 @@ public sealed class LowLatencyPlaybackTests(Platform platform)
             var playlist = await (await route.FetchAsync()).TextAsync();
             if (playlist.Contains("#EXT-X-DISCONTINUITY\n", StringComparison.Ordinal))
             {
-                await visitor.VideoAsync("video.api.latestLevelDetails.fragments.some(({ cc, endPTS }) => cc && endPTS)");
+                await visitor.VideoAsync("video.api.latestLevelDetails.fragments.some(each => each.cc && each.elementaryStreams.video)");
             }
 
             await route.ContinueAsync();
