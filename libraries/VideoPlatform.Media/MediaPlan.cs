@@ -233,6 +233,9 @@ public sealed record PictureFormat(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ChangesAspect { get; init; }
 
+    /// <summary>When it changes. <see langword="null"/> leaves that to each frame's metadata, as plans of earlier releases do.</summary>
+    public IReadOnlyList<AspectRun>? Aspects { get; init; }
+
     public CropPlan? Crop { get; init; }
 
     /// <summary><see langword="null"/> leaves any rotation to ffmpeg, as plans of earlier releases do.</summary>
@@ -256,6 +259,9 @@ public sealed record PictureFormat(
 
 /// <summary>The times of the first and the last frame that a trim keeps, in source ticks.</summary>
 public sealed record KeptFrames(long First, long Last);
+
+/// <summary>From <paramref name="Start"/> on, in ticks, a pixel is <paramref name="Aspect"/> times as wide as high.</summary>
+public sealed record AspectRun(long Start, double Aspect);
 
 public sealed record CropPlan(int Width, int Height, int Left, int Top);
 

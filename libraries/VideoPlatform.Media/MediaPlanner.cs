@@ -75,7 +75,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             var sampling = PictureSamples.ReadAsync(prober, source, mp4, ct);
             await Task.WhenAll(sampling, indexing);
             if (
-                await sampling is not { HasErrors: false, IsInterlaced: false } samples
+                await sampling is not { HasErrors: false, IsInterlaced: false, ChangesAspect: false } samples
                 || await indexing is not (var probe, { Frames: { Repeated: 0, Strays: 0 } } index)
             )
             {
@@ -268,7 +268,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             Frames = shown.Count,
             MaxFrameGap = shown.MaxGap,
             RepeatTicks = restarts ? null : RepeatedFrames.TicksOf(rate),
-            Picture = picture,
+            Picture = picture with { Aspects = source.Index.Aspects?.Plan(origin, kept.First, picture.Orientation?.Transposes == true) },
             Renditions = LadderPlanner.Plan(picture.Width, picture.Height, rate, settings),
             Segments = SegmentPlanner.Plan(shown, origin, settings.SegmentSeconds, RepeatedFrames.TicksOf(rate), settings.SegmentStarts),
             EndTicks = end,

@@ -15,7 +15,7 @@ internal static class FilterGraph
     private const int PosterShortSide = 720;
 
     /// <summary>How far a frame's time can differ from the plan's, because both are converted from the source's time base.</summary>
-    private const int RoundingTicks = 2;
+    public const int RoundingTicks = 2;
 
     public static string RenditionLabel(int index) => $"r{index}";
 
@@ -191,7 +191,7 @@ internal static class FilterGraph
         var (width, height) = (rendition.Width, rendition.Height);
         string[] filters =
         [
-            .. picture.ChangesSize ? [GeometryFilters.Fit(width, height)] : Array.Empty<string>(),
+            .. picture.ChangesSize ? [GeometryFilters.Fit(picture, width, height)] : Array.Empty<string>(),
             ColourFilters.Convert(picture, Scale(width, height)),
             ColourFilters.Declare(picture.Colours),
         ];

@@ -6,7 +6,7 @@ internal static class GeometryFilters
     public static IEnumerable<string> InputOptions(PictureFormat picture, int stream) =>
         [
             // Newer versions give every frame the aspect that they have probed. Unprobed H.264 reorders safely only if it is strict.
-            .. picture.ChangesAspect ? (string[])["-nofind_stream_info", "-strict", "strict"] : [],
+            .. picture is { ChangesAspect: true, Aspects: null } ? (string[])["-nofind_stream_info", "-strict", "strict"] : [],
             // ffmpeg would turn frames before they are deinterlaced, and only those that carry a matrix.
             .. picture.Orientation is null ? [] : (string[])["-noautorotate"],
             .. picture.Decoder is null ? [] : (string[])[$"-c:{stream}", picture.Decoder],
@@ -47,7 +47,22 @@ internal static class GeometryFilters
         };
 
     /// <summary>Scales frames of any shape into a rendition, between black bars. A new pixel aspect does not restart the filters.</summary>
-    public static string Fit(int width, int height) =>
-        $"scale='2*round(min({width},{height}*dar)/2)':'2*round(min({height},{width}/dar)/2)':flags=bicubic:eval=frame,"
-        + $"pad={width}:{height}:(ow-iw)/2:(oh-ih)/2:eval=frame";
+    public static string Fit(PictureFormat picture, int width, int height)
+    {
+        // The filters of 7.1 see the first frame's pixel aspect on every frame, so the plan has to tell them.
+        var shape = picture.Aspects is { } runs ? $"(a*{AspectNow([.. runs])})" : "dar";
+        return $"scale='2*round(min({width},{height}*{shape})/2)':'2*round(min({height},{width}/{shape})/2)':flags=bicubic:eval=frame,"
+            + $"pad={width}:{height}:(ow-iw)/2:(oh-ih)/2:eval=frame";
+    }
+
+    private static string AspectNow(AspectRun[] runs)
+    {
+        if (runs is [var only])
+        {
+            return $"{Math.Clamp(only.Aspect, 0.1, 10):0.####}";
+        }
+        var half = runs.Length / 2;
+        var change = OutputClock.SecondsOfTicks(runs[half].Start + OutputClock.ShiftTicks - FilterGraph.RoundingTicks);
+        return $"if(gte(t,{change}),{AspectNow(runs[half..])},{AspectNow(runs[..half])})";
+    }
 }

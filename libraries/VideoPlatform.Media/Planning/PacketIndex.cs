@@ -81,7 +81,8 @@ internal static class PacketIndex
         }
         var packets = streams[video.Index];
         var isInterlaced = video.IsInterlaced || (await sampling)?.IsInterlaced == true;
-        if (packets.MissingTimes == 0 && !isInterlaced && _onePacketOneFrame.Contains(video.CodecName!))
+        var aspects = (await sampling)?.ChangesAspect == true ? new AspectChanges() : null;
+        if (packets.MissingTimes == 0 && !isInterlaced && aspects is null && _onePacketOneFrame.Contains(video.CodecName!))
         {
             return SourceIndex.Of(probe, streams, keyFrames) with { Gops = gops };
         }
@@ -91,18 +92,27 @@ internal static class PacketIndex
             path,
             probe.Demuxer,
             // ffprobe prints the names that it knows: pkt_duration until 6.1, duration from 6.0.
-            ["-select_streams", $"{video.Index}", "-show_entries", "frame=best_effort_timestamp,pkt_duration,duration"],
+            [
+                "-select_streams",
+                $"{video.Index}",
+                "-show_entries",
+                "frame=best_effort_timestamp,pkt_duration,duration,sample_aspect_ratio",
+            ],
             fields =>
             {
                 if (fields.Length >= 2)
                 {
                     frames.Add(fields[0], fields[1], keep: true);
                 }
+                if (aspects is not null && long.TryParse(fields[0], out var time))
+                {
+                    aspects.Add(frames.Base.ToTicks(time), PictureSamples.AspectOf(fields.FirstOrDefault(each => each.Contains(':'), "")));
+                }
             },
             ct
         );
         frames.Complete();
-        return new SourceIndex(FrameTimes.From(frames, probe.EndSeconds), streams);
+        return new SourceIndex(FrameTimes.From(frames, probe.EndSeconds), streams) { Aspects = aspects };
     }
 }
 
@@ -111,6 +121,9 @@ internal sealed record SourceIndex(FrameTimes? Frames, IReadOnlyDictionary<int, 
 {
     /// <summary>Set if each packet of the video is one frame.</summary>
     public GopIndex? Gops { get; init; }
+
+    /// <summary>Set if the sampled pictures differ in their pixel aspect.</summary>
+    public AspectChanges? Aspects { get; init; }
 
     public long EndTicks => Streams.Values.Where(times => times.Count > 0).Select(times => times.End).DefaultIfEmpty(0).Max();
 

@@ -124,7 +124,7 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
         }
     }
 
-    private static double AspectOf(string text) =>
+    public static double AspectOf(string text) =>
         text.Split(':') is [var across, var down] && int.TryParse(across, out var x) && int.TryParse(down, out var y) && x > 0 && y > 0
             ? (double)x / y
             : 1;

@@ -51,9 +51,14 @@ public sealed class GeometryKindTests
     [Theory]
     [InlineData("-c:v mpeg2video -q:v 2 -flags +low_delay")] // the decoder of 5.1 loses a delayed frame at the change
     [InlineData($"{H264} -bf 2", Traits = ["Category", "Long"])]
-    public async Task A_square_stays_square_when_the_aspect_changes(string codec)
+    [InlineData($"{H264} -bf 2", 1.39)] // a trim between two shapes
+    public async Task A_square_stays_square_when_the_aspect_changes(string codec, double trimStart = 0)
     {
-        var frames = await Frames.OfAsync(await PublishAsync(await JoinAsync(await PartAsync(128, 0), await PartAsync(170, 1.4))));
+        var source = await JoinAsync(await PartAsync(128, 0), await PartAsync(170, 1.4), await PartAsync(128, 2.8));
+        var video = await Pipeline.RunAsync(source, Settings with { Range = new(trimStart, null) });
+        video.AssertPassed();
+        Assert.Empty(video.Report.Warnings!);
+        var frames = await Frames.OfAsync(video);
         Assert.All(Enumerable.Range(0, frames.Images.Length), frame => Assert.Equal(1, frames.WhiteAspect(frame), 0.06));
 
         Task<string> PartAsync(int width, double from) =>
