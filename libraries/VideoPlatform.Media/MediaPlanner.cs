@@ -126,7 +126,8 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
 
         var cuts = normalized is null && widening.Count == 0 ? CutIndex.For(probe, settings) : null;
         var sampling = SampleAsync(prober, readPath, probe, ct);
-        var indexing = PacketIndex.ReadAsync(prober, readPath, probe, sampling, cuts, settings.MaxFrames, ct);
+        var track = normalized is null && probe.Video is { } video ? header.Tracks.GetValueOrDefault(video.Index) : null;
+        var indexing = PacketIndex.ReadAsync(prober, readPath, probe, sampling, cuts, track, settings.MaxFrames, ct);
         await Task.WhenAll(sampling, indexing); // if both fail, the first one's reason is reported
         var (samples, index) = (await sampling, await indexing);
         SourceReading reading = new(original, header, probe, samples, index)

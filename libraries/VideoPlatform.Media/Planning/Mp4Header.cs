@@ -29,6 +29,7 @@ internal static class Mp4Header
                     tracks[stream] = new(entry.Type, IsCropped(entry), Edits(track, timescale), Pcm(entry))
                     {
                         HasSeveralDescriptions = BinaryPrimitives.ReadUInt32BigEndian(entries.Span[4..]) > 1,
+                        LastDuration = LastDuration(track),
                     };
                 }
             }
@@ -60,6 +61,11 @@ internal static class Mp4Header
                 ? new(Wide(list, word) / movieScale, Wide(list, word + 2) / scale, Word(list, word + 4) / 65536.0)
                 : new((uint)Word(list, word) / movieScale, Word(list, word + 1) / scale, Word(list, word + 2) / 65536.0);
     }
+
+    private static int LastDuration(Box track) =>
+        Box.TryFind(track.Body, "mdia/minf/stbl/stts") is { Body.Length: >= 16 } times
+            ? Word(times, 1 + (2 * Math.Clamp(Word(times, 1), 1, (times.Body.Length / 8) - 1)))
+            : 0;
 
     private static bool IsCropped(Box entry) =>
         Child(entry, TrackInit.VisualEntryHeader, "clap") is { } clap

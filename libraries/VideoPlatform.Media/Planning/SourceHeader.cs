@@ -20,6 +20,9 @@ internal sealed record TrackHeader(string Codec, bool IsCropped, IReadOnlyList<E
 {
     /// <summary>Whether the codec's parameters change within the track, as in joined files.</summary>
     public bool HasSeveralDescriptions { get; init; }
+
+    /// <summary>The duration of the last sample in an MP4's index, in the track's time base.</summary>
+    public int LastDuration { get; init; }
 }
 
 /// <summary>What MP4 and Matroska files declare, but some or all versions of ffmpeg ignore without a message.</summary>

@@ -8,7 +8,8 @@ public sealed class TimingKindTests
 {
     [Theory]
     [InlineData("-bf 0")]
-    [InlineData("-bf 2", Traits = ["Category", "Long"])]
+    [InlineData("-bf 2", Traits = ["Ffmpeg", "Sample"])]
+    [InlineData("-bf 3")] // another frame is stored last
     public async Task The_last_frame_keeps_its_duration(string reordering)
     {
         var source = await MakeAsync("mp4", $"{H264} {reordering} -use_editlist 0 -video_track_timescale 1000 -movie_timescale 1000", Gray);
