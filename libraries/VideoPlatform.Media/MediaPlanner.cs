@@ -75,7 +75,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             var sampling = PictureSamples.ReadAsync(prober, source, mp4, ct);
             await Task.WhenAll(sampling, indexing);
             if (
-                await sampling is not { HasErrors: false, IsInterlaced: false, ChangesAspect: false } samples
+                await sampling is not { HasErrors: false, IsInterlaced: false, ChangesOnlyAspect: false } samples
                 || await indexing is not (var probe, { Frames: { Repeated: 0, Strays: 0 } } index)
             )
             {

@@ -83,10 +83,17 @@ internal static class PacketIndex
         var packets = streams[video.Index];
         packets.HoldLast(header?.LastDuration ?? 0, video.Duration);
         var isInterlaced = video.IsInterlaced || (await sampling)?.IsInterlaced == true;
-        var aspects = (await sampling)?.ChangesAspect == true ? new AspectChanges() : null;
-        if (packets.MissingTimes == 0 && !isInterlaced && aspects is null && _onePacketOneFrame.Contains(video.CodecName!))
+        var aspects = (await sampling)?.ChangesOnlyAspect == true ? new AspectChanges() : null;
+        var fromPackets =
+            packets.MissingTimes == 0 && !isInterlaced && _onePacketOneFrame.Contains(video.CodecName!)
+                ? SourceIndex.Of(probe, streams, keyFrames) with
+                {
+                    Gops = gops,
+                }
+                : null;
+        if (fromPackets is not null && aspects is null)
         {
-            return SourceIndex.Of(probe, streams, keyFrames) with { Gops = gops };
+            return fromPackets;
         }
 
         var frames = new StreamTimes(packets.Base, maxFrames);
@@ -115,7 +122,7 @@ internal static class PacketIndex
         );
         frames.Complete();
         frames.HoldLast(header?.LastDuration ?? 0, video.Duration);
-        return new SourceIndex(FrameTimes.From(frames, probe.EndSeconds), streams) { Aspects = aspects };
+        return (fromPackets ?? new(FrameTimes.From(frames, probe.EndSeconds), streams)) with { Aspects = aspects };
     }
 }
 
@@ -125,7 +132,7 @@ internal sealed record SourceIndex(FrameTimes? Frames, IReadOnlyDictionary<int, 
     /// <summary>Set if each packet of the video is one frame.</summary>
     public GopIndex? Gops { get; init; }
 
-    /// <summary>Set if the sampled pictures differ in their pixel aspect.</summary>
+    /// <summary>Set if sampled pictures of one size differ in their pixel aspect.</summary>
     public AspectChanges? Aspects { get; init; }
 
     public long EndTicks => Streams.Values.Where(times => times.Count > 0).Select(times => times.End).DefaultIfEmpty(0).Max();

@@ -32,6 +32,9 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
 
     public bool ChangesAspect { get; private init; }
 
+    /// <summary>Whether pictures of one size differ in their aspect. Unlike a new size, that does not restart ffmpeg's filters.</summary>
+    public bool ChangesOnlyAspect { get; private init; }
+
     public bool HasCaptions { get; init; }
 
     /// <summary>The different display matrices that frames carry, as ffprobe prints them.</summary>
@@ -94,6 +97,7 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
         {
             HasErrors = messages.Length > 0,
             ChangesAspect = sizes.DistinctBy(size => size.Key.Aspect).Skip(1).Any(),
+            ChangesOnlyAspect = sizes.DistinctBy(size => (size.Key.Width, size.Key.Height)).Count() < sizes.Count,
             HasCaptions = values["side_data_type"].Any(type => type.Contains("Closed Captions")),
             Matrices = [.. values["displaymatrix"]],
             Peaks = (values["max_content"].FirstOrDefault(), values["max_luminance"].FirstOrDefault()),
