@@ -48,7 +48,7 @@ internal static class Mp4Times
         }
 
         var (pictures, timeBase) = (index.Video, streams[index.VideoStream].Base);
-        streams[index.VideoStream].HoldLast(pictures.Durations[^1], probe.Video!.Duration);
+        streams[index.VideoStream].HoldLast(pictures.Durations[^1], probe.RawOf(probe.Video!).Seconds);
         var keyFrames = pictures.SyncSamples.Where(pictures.IsShown).Select(sample => timeBase.ToTicks(pictures.Times[sample]));
         GopIndex gops = new();
         for (var sample = 0; sample < pictures.Count; sample++)

@@ -81,7 +81,7 @@ internal static class PacketIndex
             return new SourceIndex(null, streams);
         }
         var packets = streams[video.Index];
-        packets.HoldLast(header?.LastDuration ?? 0, video.Duration);
+        packets.HoldLast(header?.LastDuration ?? 0, probe.RawOf(video).Seconds);
         var isInterlaced = video.IsInterlaced || (await sampling)?.IsInterlaced == true;
         var aspects = (await sampling)?.ChangesOnlyAspect == true ? new AspectChanges() : null;
         var fromPackets =
@@ -121,7 +121,7 @@ internal static class PacketIndex
             ct
         );
         frames.Complete();
-        frames.HoldLast(header?.LastDuration ?? 0, video.Duration);
+        frames.HoldLast(header?.LastDuration ?? 0, probe.RawOf(video).Seconds);
         return (fromPackets ?? new(FrameTimes.From(frames, probe.EndSeconds), streams)) with { Aspects = aspects };
     }
 }

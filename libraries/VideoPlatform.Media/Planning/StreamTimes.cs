@@ -67,7 +67,7 @@ internal sealed class StreamTimes(TimeBase timeBase, int maxKept)
     /// Lets the last kept frame stay as long as the index says, if that is over a second and reaches the track's end, as in a screen
     /// recording. With B-frames, ffmpeg reports that duration for another frame, or not at all.
     /// </summary>
-    public void HoldLast(long listed, TimeSpan track)
+    public void HoldLast(long listed, double trackSeconds)
     {
         var held = timeBase.ToTicks(listed);
         if (held <= VideoPlan.Timescale || _starts.Count == 0)
@@ -75,7 +75,7 @@ internal sealed class StreamTimes(TimeBase timeBase, int maxKept)
             return;
         }
         var last = _starts.LastIndexOf(_starts.Max());
-        var left = Start + (long)(track.TotalSeconds * VideoPlan.Timescale) - _starts[last];
+        var left = Start + (long)(trackSeconds * VideoPlan.Timescale) - _starts[last];
         if (left <= held + VideoPlan.Timescale)
         {
             _durations[last] = Math.Max(_durations[last], Math.Min(held, left));
