@@ -32,6 +32,14 @@ public sealed class Av1AndOpusTests
         Assert.Matches(opusMilliseconds == 0 ? @"silence_duration: (3|2\.9)" : @"silence_duration: 1\.[78]", silences);
     }
 
+    [Theory]
+    [InlineData("02000042955dfe1b8d5f3008")] // SVT-AV1
+    [InlineData("0400000004000000674000085eabbfc3732be401")] // libaom, with a constant rate
+    [InlineData("040000000400000065780000000a53000021afc8afc85eabbfc3732be401")] // with a decoder model
+    [InlineData("1a2abbfc376802")] // a still picture
+    public void A_sequence_header_tells_the_frame_size(string payload) =>
+        Assert.Equal(new(0, 1920, 1080), Av1Sequence.Read(Convert.FromHexString(payload)));
+
     [Fact]
     public async Task Damaged_input_is_remuxed_the_same_in_any_pieces_and_does_not_grow()
     {
@@ -54,6 +62,7 @@ public sealed class Av1AndOpusTests
             Assert.Equal(packet, OpusAudio.Unpack(OpusAudio.Pack(packet)));
             Assert.InRange(OpusAudio.TicksOf(packet), 225, 10_800);
             Assert.InRange(Av1Units.FindSequence(packet, out var payload).Length, payload.Length, packet.Length);
+            Assert.InRange(Av1Sequence.Read(packet).Width, 1, 1 << 16);
         }
     }
 

@@ -111,7 +111,7 @@ internal sealed class Av1Remuxer
         }
 
         var sequence = Av1Units.FindSequence(_firstKeyFrame, out var payload);
-        byte[] taken = [.. _hasHeader ? [] : MatroskaWriter.Header(sequence, payload[0] >> 5, _audio), .. _written.WrittenSpan];
+        byte[] taken = [.. _hasHeader ? [] : MatroskaWriter.Header(sequence, Av1Sequence.Read(payload), _audio), .. _written.WrittenSpan];
         _hasHeader = true;
         _written.ResetWrittenCount();
         return taken;

@@ -3,14 +3,14 @@ using VideoPlatform.Media.Live.Tracks;
 
 namespace VideoPlatform.Media.Live.Matroska;
 
-/// <summary>Writes AV1 and its audio as a live Matroska stream (RFC 9559) for ffmpeg, which takes the frame size from the frames.</summary>
+/// <summary>Writes AV1 and its audio as a live Matroska stream (RFC 9559) for ffmpeg.</summary>
 internal static class MatroskaWriter
 {
     private const byte VideoTrack = 1;
     private const byte AudioTrack = 2;
 
     /// <param name="sequence">The OBU of the sequence header.</param>
-    public static byte[] Header(ReadOnlySpan<byte> sequence, int profile, SoundCoding audio)
+    public static byte[] Header(ReadOnlySpan<byte> sequence, Av1Sequence picture, SoundCoding audio)
     {
         var rate = new byte[sizeof(float)];
         BinaryPrimitives.WriteSingleBigEndian(rate, audio.SampleRate);
@@ -22,8 +22,9 @@ internal static class MatroskaWriter
             _ => Element(Id.Codec, "A_MPEG/L3"u8),
         };
         var format = Element(Id.Audio, [.. Element(Id.SampleRate, rate), .. Element(Id.Channels, [(byte)audio.Channels])]);
-        var configuration = Element(Id.CodecPrivate, [0x81, (byte)((profile << 5) | 0x1F), 0x0C, 0, .. sequence]);
-        var video = Track(VideoTrack, [.. Element(Id.Codec, "V_AV1"u8), .. configuration]);
+        var configuration = Element(Id.CodecPrivate, [0x81, (byte)((picture.Profile << 5) | 0x1F), 0x0C, 0, .. sequence]);
+        var size = Element(Id.Video, [.. Element(Id.Width, BytesOf(picture.Width)), .. Element(Id.Height, BytesOf(picture.Height))]);
+        var video = Track(VideoTrack, [.. Element(Id.Codec, "V_AV1"u8), .. configuration, .. size]);
         return
         [
             .. Element(Id.Ebml, Element(Id.DocType, "matroska"u8)),
@@ -71,6 +72,9 @@ internal static class MatroskaWriter
         TrackType = 0x83,
         Codec = 0x86,
         CodecPrivate = 0x63A2,
+        Video = 0xE0,
+        Width = 0xB0,
+        Height = 0xBA,
         Audio = 0xE1,
         SampleRate = 0xB5,
         Channels = 0x9F,
