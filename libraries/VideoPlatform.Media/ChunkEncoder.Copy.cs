@@ -69,7 +69,7 @@ public sealed partial class ChunkEncoder
 
         async Task RunCleanlyAsync(IReadOnlyList<string> arguments, IProgress<double>? reported)
         {
-            var command = FfmpegCommand.Of(plan.Settings, arguments, workDir, path) with
+            var command = FfmpegCommand.Of(plan.Settings, await AdaptAsync(arguments, workDir, ct), workDir, path) with
             {
                 OnLine = new FfmpegProgress("frame", chunk.Frames, 0, reported).Accept,
             };

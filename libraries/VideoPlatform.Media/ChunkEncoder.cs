@@ -145,15 +145,18 @@ public sealed partial class ChunkEncoder(FfmpegRunner ffmpeg)
             workDirs.ForEach(workDir => Directory.Delete(workDir, recursive: true));
         }
 
-        Task<string> RunOneAsync(IReadOnlyList<string> arguments, int i) =>
-            ffmpeg.RunAsync(
-                FfmpegCommand.Of(plan.Settings, arguments, workDirs[i], sourcePath) with
+        async Task<string> RunOneAsync(IReadOnlyList<string> arguments, int i) =>
+            await ffmpeg.RunAsync(
+                FfmpegCommand.Of(plan.Settings, await AdaptAsync(arguments, workDirs[i], ct), workDirs[i], sourcePath) with
                 {
                     OnLine = new FfmpegProgress("frame", (double)chunk.Frames / processes.Length, 0, i == 0 ? progress : null).Accept,
                 },
                 ct
             );
     }
+
+    private async Task<IReadOnlyList<string>> AdaptAsync(IReadOnlyList<string> arguments, string workDir, CancellationToken ct) =>
+        ChunkArguments.For(ffmpeg.Build ?? await FfmpegBuild.ReadAsync(ffmpeg, workDir, ct), arguments);
 
     /// <summary>
     /// Checks for pictures that last too long and for segments that start without one. Both stop players. Short holes stay where the source

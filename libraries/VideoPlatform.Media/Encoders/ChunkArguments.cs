@@ -80,6 +80,18 @@ internal static class ChunkArguments
             ];
     }
 
+    /// <summary>Gives the outputs that take only a few frames their own filter graphs, if they would hold up the renditions.</summary>
+    public static IReadOnlyList<string> For(FfmpegBuild build, IReadOnlyList<string> arguments)
+    {
+        var at = arguments.ToList().IndexOf("-filter_complex");
+        if (!build.HoldsBackFrames || at < 0)
+        {
+            return arguments;
+        }
+        var graphs = FilterGraph.WithImagesApart(arguments[at + 1]).SelectMany(graph => (string[])["-filter_complex", graph]);
+        return [.. arguments.Take(at), .. graphs, .. arguments.Skip(at + 2)];
+    }
+
     public static string[] Input(MediaPlan plan, string sourcePath, double? seekSeconds)
     {
         var (video, threads) = (plan.Video!, $"{plan.Settings.Threads}");

@@ -51,6 +51,9 @@ internal static class FilterGraph
         return graph.ToString();
     }
 
+    /// <summary>Splits a graph of <see cref="Build"/>, so that the poster and the tiles have one each. This needs ffmpeg 7.1.</summary>
+    public static string[] WithImagesApart(string graph) => graph.Replace(";[p]", "\n[p]").Replace(";[t]", "\n[t]").Split('\n');
+
     /// <summary>Returns the labels that the source feeds, and those that each size feeds. A size without any is not needed.</summary>
     private static (List<string> Starts, List<List<string>> Outputs) Connect(List<RenditionPlan> ladder, ChunkPlan chunk, int quickest)
     {

@@ -1,6 +1,6 @@
 namespace VideoPlatform.Media.Ffmpeg;
 
-/// <summary>What the installed ffmpeg can do, by its own account. Arguments do not depend on it: see ADR 37.</summary>
+/// <summary>What the installed ffmpeg can do, by its own account. The output does not depend on it: see ADR 37.</summary>
 /// <param name="Banner">Its version, its build options and the versions of its libraries.</param>
 public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncoders)
 {
@@ -23,11 +23,16 @@ public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncod
         !Words.Contains("--enable-openssl")
         || (int.TryParse(WordAfter("libavformat")?.Split('.')[0], out var major) && major >= FormatLibraryOf9);
 
+    /// <summary>
+    /// While one output of a filter graph waits for a frame, 7.1 keeps those of the others in memory, and loses them if the graph restarts.
+    /// </summary>
+    public bool HoldsBackFrames => string.Concat(Words).Contains("libavformat61.7.", StringComparison.Ordinal);
+
     private string[] Words => Banner.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
 
     /// <exception cref="MediaFailureException">ffmpeg does not run.</exception>
-    public static Task<FfmpegBuild> ReadAsync(FfmpegRunner ffmpeg, string workDir, CancellationToken ct) =>
-        ReadAsync(ffmpeg, "ffmpeg", workDir, ct);
+    public static async Task<FfmpegBuild> ReadAsync(FfmpegRunner ffmpeg, string workDir, CancellationToken ct) =>
+        ffmpeg.Build = await ReadAsync(ffmpeg, "ffmpeg", workDir, ct);
 
     /// <summary>
     /// Chooses the build that fetches a live input: the first on the PATH that can, otherwise this one. conda-forge's has no SRT, and the

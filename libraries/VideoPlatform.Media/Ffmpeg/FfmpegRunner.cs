@@ -48,6 +48,9 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
 
     internal TimeProvider Time => time;
 
+    /// <summary>The build in use, once it has been read.</summary>
+    internal FfmpegBuild? Build { get; set; }
+
     /// <summary>The builds that follow the one in use on the PATH. There are none if its path is configured.</summary>
     internal IEnumerable<string> OtherBuilds => Executables.FindAll(programs.Ffmpeg).DistinctBy(Executables.RealPath).Skip(1);
 
