@@ -40,6 +40,7 @@ internal static class ChunkArguments
     )
     {
         var video = plan.Video!;
+        var mode = Mode(video.Picture, coversHoles);
         var profile = EncoderProfile.ForFile(plan.Settings) with
         {
             IsHalf = isHalf,
@@ -54,8 +55,8 @@ internal static class ChunkArguments
             "-filter_complex",
             FilterGraph.Build(plan, chunk, coversHoles),
             .. video.Renditions.SelectMany((rendition, index) => chunk.Has(rendition) ? Rendition(rendition, index) : []),
-            .. chunk.TileTicks.Count > 0 ? Image(FilterGraph.TilesLabel, TilesName, 5, video.Picture) : [],
-            .. chunk.PosterTick is not null ? Image(FilterGraph.PosterLabel, PosterName, 3, video.Picture) : [],
+            .. chunk.TileTicks.Count > 0 ? Image(FilterGraph.TilesLabel, TilesName, 5, mode) : [],
+            .. chunk.PosterTick is not null ? Image(FilterGraph.PosterLabel, PosterName, 3, mode) : [],
         ];
 
         IEnumerable<string> Rendition(RenditionPlan rendition, int index) =>
@@ -63,7 +64,7 @@ internal static class ChunkArguments
                 "-map",
                 $"[{FilterGraph.RenditionLabel(index)}]",
                 "-fps_mode",
-                Mode(video.Picture),
+                mode,
                 "-enc_time_base",
                 $"1/{VideoPlan.Timescale}",
                 .. rendition.IsCopied ? ["-c:v", "wrapped_avframe", "-f", "framecrc", FramesName] : Encode(rendition),
@@ -141,10 +142,12 @@ internal static class ChunkArguments
     ];
 
     /// <summary>
-    /// Filters drop repeated frames, but forget the previous frame where pictures change their size. ffmpeg itself must do it there.
+    /// Where pictures change their size, the filters forget the previous frame, and those that cover holes start over. ffmpeg itself
+    /// must then drop frames whose time has passed.
     /// </summary>
-    private static string Mode(PictureFormat picture) => picture is { ChangesSize: true, DropRepeated: true } ? "vfr" : "passthrough";
+    private static string Mode(PictureFormat picture, bool coversHoles) =>
+        picture.ChangesSize && (picture.DropRepeated || coversHoles) ? "vfr" : "passthrough";
 
-    private static string[] Image(string label, string name, int quality, PictureFormat picture) =>
-        ["-map", $"[{label}]", "-fps_mode", Mode(picture), .. EncoderProfile.Jpeg(quality), name];
+    private static string[] Image(string label, string name, int quality, string mode) =>
+        ["-map", $"[{label}]", "-fps_mode", mode, .. EncoderProfile.Jpeg(quality), name];
 }

@@ -70,6 +70,24 @@ public sealed class GeometryKindTests
     }
 
     [Theory]
+    [Trait("Ffmpeg", "Sample")]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task A_new_size_within_a_chunk_loses_no_frames_even_after_damage(int noise)
+    {
+        var joined = await RemuxAsync(await JoinAsync(await PartAsync(128, 0), await PartAsync(96, 3)), "mkv");
+        string[] damage = ["-i", joined, "-c", "copy", "-bsf:v", $@"noise=amount={noise}*between(n\,25\,49)"];
+        var video = await Pipeline.RunAsync(await Sources.MakeAsync("resized", "mkv", damage), Pipeline.Quick);
+        video.AssertPassed();
+        Assert.Equal(noise > 0, video.Report.Checks.Any(check => check.Name == "damaged"));
+        var frames = await Frames.OfAsync(video);
+        Assert.InRange(frames.Images.Length, 150, 150 + noise); // covering a hole can add one at the change
+
+        static Task<string> PartAsync(int width, int from) =>
+            MakeAsync("ts", $"{H264} -g 5 -output_ts_offset {from + 1}", $"color=gray:s={width}x96:d=3");
+    }
+
+    [Theory]
     [InlineData("-c:v libx264 -qp 10", 1)]
     [InlineData("-c:v mpeg2video -q:v 2", -1, Traits = ["Category", "Long"])]
     public async Task Fields_are_joined_before_frames_are_turned(string codec, int turn)
