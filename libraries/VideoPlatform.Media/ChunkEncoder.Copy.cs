@@ -69,11 +69,11 @@ public sealed partial class ChunkEncoder
 
         async Task RunCleanlyAsync(IReadOnlyList<string> arguments, IProgress<double>? reported)
         {
-            var command = FfmpegCommand.Of(plan.Settings, await AdaptAsync(arguments, workDir, ct), workDir, path) with
+            var command = FfmpegCommand.Of(plan.Settings, arguments, workDir, path) with
             {
                 OnLine = new FfmpegProgress("frame", chunk.Frames, 0, reported).Accept,
             };
-            if (await ffmpeg.RunAsync(command, ct) is { Length: > 0 } messages)
+            if (await RunFfmpegAsync(command, ct) is { Length: > 0 } messages)
             {
                 throw new MediaUnusableException("The source does not decode cleanly.", messages);
             }

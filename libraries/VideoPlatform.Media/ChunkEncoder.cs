@@ -145,9 +145,9 @@ public sealed partial class ChunkEncoder(FfmpegRunner ffmpeg)
             workDirs.ForEach(workDir => Directory.Delete(workDir, recursive: true));
         }
 
-        async Task<string> RunOneAsync(IReadOnlyList<string> arguments, int i) =>
-            await ffmpeg.RunAsync(
-                FfmpegCommand.Of(plan.Settings, await AdaptAsync(arguments, workDirs[i], ct), workDirs[i], sourcePath) with
+        Task<string> RunOneAsync(IReadOnlyList<string> arguments, int i) =>
+            RunFfmpegAsync(
+                FfmpegCommand.Of(plan.Settings, arguments, workDirs[i], sourcePath) with
                 {
                     OnLine = new FfmpegProgress("frame", (double)chunk.Frames / processes.Length, 0, i == 0 ? progress : null).Accept,
                 },
@@ -155,8 +155,21 @@ public sealed partial class ChunkEncoder(FfmpegRunner ffmpeg)
             );
     }
 
-    private async Task<IReadOnlyList<string>> AdaptAsync(IReadOnlyList<string> arguments, string workDir, CancellationToken ct) =>
-        ChunkArguments.For(ffmpeg.Build ?? await FfmpegBuild.ReadAsync(ffmpeg, workDir, ct), arguments);
+    private async Task<string> RunFfmpegAsync(FfmpegCommand command, CancellationToken ct)
+    {
+        if ((ffmpeg.Build ?? await FfmpegBuild.ReadAsync(ffmpeg, command.WorkDir, ct)).HoldsBackFrames)
+        {
+            try
+            {
+                return await ffmpeg.RunAsync(command with { Arguments = ChunkArguments.WithImagesApart(command.Arguments) }, ct);
+            }
+            catch (MediaFailureException failure) when (failure.Failure.Category is FailureCategory.Crash)
+            {
+                // 7.1 crashes if no frame passes from one graph to the next. A single graph then has none to hold back.
+            }
+        }
+        return await ffmpeg.RunAsync(command, ct);
+    }
 
     /// <summary>
     /// Checks for pictures that last too long and for segments that start without one. Both stop players. Short holes stay where the source

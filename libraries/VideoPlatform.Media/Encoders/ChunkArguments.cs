@@ -81,11 +81,11 @@ internal static class ChunkArguments
             ];
     }
 
-    /// <summary>Gives the outputs that take only a few frames their own filter graphs, if they would hold up the renditions.</summary>
-    public static IReadOnlyList<string> For(FfmpegBuild build, IReadOnlyList<string> arguments)
+    /// <summary>Gives the outputs that take only a few frames their own filter graphs.</summary>
+    public static IReadOnlyList<string> WithImagesApart(IReadOnlyList<string> arguments)
     {
         var at = arguments.ToList().IndexOf("-filter_complex");
-        if (!build.HoldsBackFrames || at < 0)
+        if (at < 0)
         {
             return arguments;
         }
