@@ -92,13 +92,20 @@ public sealed class SpoolFaultTests(Servers servers)
         List<string> incomplete = [];
         foreach (var (id, frames) in broadcasts)
         {
-            var recorded = await live.FramesAsync(id);
+            var recorded = await IsRecordedAsync(live.Store, id) ? await live.FramesAsync(id) : [];
             var line = $"{id}: {recorded.Count} frames of at least {frames}, {await live.Store.SessionAsync(id, "generation")} generations";
             TestContext.Current.TestOutputHelper!.WriteLine(line);
             incomplete.AddRange(recorded.SequenceEqual(Enumerable.Range(0, Math.Max(frames, recorded.Count))) ? [] : [line]);
         }
 
         return incomplete;
+    }
+
+    /// <summary>A broadcast that has lost all of its pieces ends without a recording.</summary>
+    private static async Task<bool> IsRecordedAsync(TestStore store, string id)
+    {
+        await Poll.UntilAsync(() => store.SessionAsync(id, "state"), state => state == "closed", LivePlatform.Patience, "the recording");
+        return await store.ScalarAsync<bool>("select exists (select from jobs join streams s using (video_id) where s.id = $1)", id);
     }
 
     /// <param name="kind">0: it ends by itself. 1: its owner ends it afterwards. 2: the same, after a burst. 3: in the middle.</param>
