@@ -18,6 +18,7 @@ internal static class Mp4Header
         try
         {
             var timescale = Timescale(Box.Find(movie, "mvhd"));
+            var fragments = Fragments(movie);
             foreach (var (stream, track) in Box.Enumerate(movie).Where(box => box.Type == "trak").Take(MaxTracks).Index())
             {
                 if (
@@ -30,6 +31,7 @@ internal static class Mp4Header
                     {
                         HasSeveralDescriptions = BinaryPrimitives.ReadUInt32BigEndian(entries.Span[4..]) > 1,
                         LastDuration = LastDuration(track),
+                        Fragments = fragments.Find(each => each.TrackId == IdOf(track)),
                     };
                 }
             }
@@ -66,6 +68,25 @@ internal static class Mp4Header
         Box.TryFind(track.Body, "mdia/minf/stbl/stts") is { Body.Length: >= 16 } times
             ? Word(times, 1 + (2 * Math.Clamp(Word(times, 1), 1, (times.Body.Length / 8) - 1)))
             : 0;
+
+    private static int IdOf(Box track)
+    {
+        var header = Box.Find(track.Body, "tkhd");
+        return Word(header, IsWide(header) ? 5 : 3);
+    }
+
+    private static List<FragmentDefaults> Fragments(ReadOnlyMemory<byte> movie)
+    {
+        try
+        {
+            var boxes = Box.Enumerate(Box.TryFind(movie, "mvex")?.Body ?? default).Where(box => box.Type == "trex");
+            return [.. boxes.Take(MaxTracks).Select(box => new FragmentDefaults(Word(box, 1), Word(box, 3)))];
+        }
+        catch (InvalidDataException)
+        {
+            return []; // junk at the end of the movie must not cost the tracks before it
+        }
+    }
 
     private static bool IsCropped(Box entry) =>
         Child(entry, TrackInit.VisualEntryHeader, "clap") is { } clap

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using FFMpegCore;
 using VideoPlatform.Media.Boxes;
 
@@ -14,6 +15,9 @@ internal sealed record Edit(double Seconds, double MediaSeconds, double Rate)
     public bool HasUsableRate => Rate is >= 1.0 / 64 and <= 64;
 }
 
+/// <param name="Duration">Of a sample whose fragment gives none.</param>
+internal sealed record FragmentDefaults(int TrackId, int Duration);
+
 /// <param name="Codec">The container's name of the codec.</param>
 /// <param name="Pcm">ffmpeg's name of the sample format that an MP4 declares for integer PCM.</param>
 internal sealed record TrackHeader(string Codec, bool IsCropped, IReadOnlyList<Edit> Edits, string? Pcm = null)
@@ -21,8 +25,11 @@ internal sealed record TrackHeader(string Codec, bool IsCropped, IReadOnlyList<E
     /// <summary>Whether the codec's parameters change within the track, as in joined files.</summary>
     public bool HasSeveralDescriptions { get; init; }
 
-    /// <summary>The duration of the last sample in an MP4's index, in the track's time base.</summary>
+    /// <summary>The duration of the last sample in an MP4, in the track's time base.</summary>
     public int LastDuration { get; init; }
+
+    /// <summary>Set if the track continues in fragments.</summary>
+    public FragmentDefaults? Fragments { get; init; }
 }
 
 /// <summary>What MP4 and Matroska files declare, but some or all versions of ffmpeg ignore without a message.</summary>
@@ -52,7 +59,7 @@ internal sealed record SourceHeader(IReadOnlyDictionary<int, TrackHeader> Tracks
     {
         var tracks = probe.Demuxer switch
         {
-            "mov" => Mp4Header.Tracks(await MovieAsync(path, ct)),
+            "mov" => await Mp4TracksAsync(path, ct),
             "matroska" => MatroskaHeader.Tracks(await MatroskaHeader.ReadAsync(path, ct)),
             _ => [],
         };
@@ -68,19 +75,34 @@ internal sealed record SourceHeader(IReadOnlyDictionary<int, TrackHeader> Tracks
         return new(tracks);
     }
 
-    private static async Task<byte[]> MovieAsync(string path, CancellationToken ct)
+    private static async Task<Dictionary<int, TrackHeader>> Mp4TracksAsync(string path, CancellationToken ct)
     {
         await using FileStream file = new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        var tracks = Mp4Header.Tracks(await BodiesAsync(file, "moov", ct).FirstOrDefaultAsync(ct));
+        if (tracks.Values.All(track => track.Fragments is null))
+        {
+            return tracks;
+        }
+        // Where a crash has cut the file off, the last sample that it lists is lost.
+        var (offset, last) = await BoxHeader.ReadAsync(file, ct).LastAsync(ct);
+        var isCut = last.Type == "moof" || last.Length > file.Length - offset;
+        var extended = tracks.ToDictionary();
+        return !isCut && await BodiesAsync(file, "moof", ct).AllAsync(each => Mp4Fragments.TryExtend(extended, each), ct)
+            ? extended
+            : tracks;
+    }
+
+    private static async IAsyncEnumerable<byte[]> BodiesAsync(FileStream file, string type, [EnumeratorCancellation] CancellationToken ct)
+    {
         await foreach (var (offset, box) in BoxHeader.ReadAsync(file, ct))
         {
-            if (box.Type == "moov" && box.Length <= Math.Min(ContentSniffer.MaxIndexBytes, file.Length - offset))
+            if (box.Type == type && box.Length <= Math.Min(ContentSniffer.MaxIndexBytes, file.Length - offset))
             {
-                var movie = new byte[box.Length - box.HeaderLength];
+                var body = new byte[box.Length - box.HeaderLength];
                 file.Position = offset + box.HeaderLength;
-                await file.ReadExactlyAsync(movie, ct);
-                return movie;
+                await file.ReadExactlyAsync(body, ct);
+                yield return body;
             }
         }
-        return [];
     }
 }

@@ -65,7 +65,7 @@ internal sealed class StreamTimes(TimeBase timeBase, int maxKept)
 
     /// <summary>
     /// Lets the last kept frame stay as long as the index says, if that is over a second and reaches the track's end, as in a screen
-    /// recording. With B-frames, ffmpeg reports that duration for another frame, or not at all.
+    /// recording. With B-frames or fragments, ffmpeg reports that duration for another frame, or not at all.
     /// </summary>
     public void HoldLast(long listed, double trackSeconds)
     {

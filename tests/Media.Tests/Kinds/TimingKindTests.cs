@@ -24,6 +24,19 @@ public sealed class TimingKindTests
         await GeometryKindTests.AssertEveryRouteAsync(source);
     }
 
+    [Theory]
+    [InlineData("-bf 0 -movflags frag_keyframe+empty_moov", Traits = ["Ffmpeg", "Sample"])]
+    [InlineData("-bf 2 -movflags frag_keyframe+empty_moov", Traits = ["Category", "Long"])]
+    [InlineData("-bf 0 -movflags frag_keyframe", Traits = ["Category", "Long"])]
+    public async Task The_last_frame_of_a_fragmented_file_keeps_its_duration(string layout)
+    {
+        // That frame is alone in its fragment, so it has the fragment's default duration.
+        var content = await File.ReadAllBytesAsync(await MakeAsync("mp4", $"{H264} {layout} -g 4 -video_track_timescale 1000", Gray), Ct);
+        Box.Fields(7200).CopyTo(content, content.AsSpan().LastIndexOf("tfhd"u8) + 20);
+        var video = await PublishAsync(await Sources.WriteAsync(content, "mp4"));
+        Assert.Equal(8, (await HlsVideo.OpenAsync(new(video.Master))).Video.First().Seconds, 0.01);
+    }
+
     /// <summary>The middle second of two has another speed. Brightness shows the source's time, and the tone changes halfway.</summary>
     [Theory]
     [InlineData("mov", "-c:a pcm_s16le", 0.5)]
