@@ -4,13 +4,15 @@ namespace VideoPlatform.Media.Planning;
 internal sealed class AspectChanges
 {
     /// <summary>Each is in the filter graph up to four times, and an argument has at most 128 KiB.</summary>
-    private const int Max = 500;
+    public const int Max = 500;
 
     private readonly List<AspectRun> _runs = [];
 
+    public bool AreTooMany => _runs.Count > Max;
+
     public void Add(long tick, double aspect)
     {
-        if (_runs.Count <= Max && (_runs is not [.., var last] || last.Aspect != aspect))
+        if (!AreTooMany && (_runs is not [.., var last] || last.Aspect != aspect))
         {
             _runs.Add(new(tick, aspect));
         }

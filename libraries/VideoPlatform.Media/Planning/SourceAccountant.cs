@@ -151,6 +151,13 @@ internal sealed class SourceAccountant(SourceReading source, MediaPlan plan, str
             samples.Matrices.Count > 1
                 ? LeftOut("rotation", "The rotation changes within the video. Only the first one was applied.", WarningCodes.Rotation)
                 : null,
+            source.Index.Aspects is { AreTooMany: true }
+                ? LeftOut(
+                    "aspect changes",
+                    $"The aspect changes {AspectChanges.Max} times or more, so parts can be distorted.",
+                    WarningCodes.Aspect
+                )
+                : null,
             video.Side("dv_profile") == "5"
             || video.ColorSpace is "ycgco" or "ictcp"
             || video.ColorTransfer is "linear" or "log100" or "log316" or "smpte428"

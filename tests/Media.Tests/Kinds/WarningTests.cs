@@ -38,6 +38,22 @@ public sealed class WarningTests
         Assert.Equal("eia_608", Assert.Single(video.Plan.Source.Subtitles!.Tracks).Codec);
     }
 
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData(499)]
+    [InlineData(500, "aspect_mismatch")]
+    public async Task More_aspect_changes_than_a_plan_holds_are_named(int changes, params string[] warnings)
+    {
+        string[] shapes = [await FrameAsync("4:3"), await FrameAsync("16:9")];
+        var source = await JoinAsync([.. Enumerable.Range(0, changes + 1).Select(i => shapes[i % 2])]);
+        var video = await Pipeline.RunAsync(await RemuxAsync(source, "ts"), Pipeline.Quick);
+        video.AssertPassed();
+        Assert.Equal(warnings, video.Report.Warnings!.Select(each => each.Code));
+
+        static Task<string> FrameAsync(string aspect) =>
+            MakeAsync("h264", $"{H264} -aspect {aspect} -frames:v 1", "color=gray:s=64x48:r=50");
+    }
+
     [Fact]
     public async Task Padding_does_not_hide_audio_that_stops_decoding()
     {
