@@ -103,12 +103,24 @@ internal static class FilterGraph
             + $"[times{i}][shown{i}]{Overlay(video)}";
     }
 
-    /// <summary>Returns a binary search, because a sum of hundreds of terms is nested too deeply for ffmpeg.</summary>
     private static string IsWithin((long First, long Last)[] runs) =>
-        runs is [var (first, last)]
-            ? $"between(pts,{first + OutputClock.ShiftTicks},{last + OutputClock.ShiftTicks})"
-            : $"if(lt(pts,{runs[runs.Length / 2].First + OutputClock.ShiftTicks}),"
-                + $"{IsWithin(runs[..(runs.Length / 2)])},{IsWithin(runs[(runs.Length / 2)..])})";
+        Search(
+            runs,
+            run => $"gte(pts,{run.First + OutputClock.ShiftTicks})",
+            run => $"between(pts,{run.First + OutputClock.ShiftTicks},{run.Last + OutputClock.ShiftTicks})"
+        );
+
+    /// <summary>
+    /// Returns an expression for the value of the last run that has begun, or else of the first. It is a binary search, because a sum of
+    /// hundreds of terms is nested too deeply for ffmpeg.
+    /// </summary>
+    public static string Search<T>(T[] runs, Func<T, string> hasBegun, Func<T, string> value)
+    {
+        var half = runs.Length / 2;
+        return half == 0
+            ? value(runs[0])
+            : $"if({hasBegun(runs[half])},{Search(runs[half..], hasBegun, value)},{Search(runs[..half], hasBegun, value)})";
+    }
 
     /// <summary>Overlays the frames on black ones at the video's frame rate, so that there is a picture at every moment.</summary>
     private static string CoverHoles(VideoPlan video, ChunkPlan chunk, RenditionPlan rendition, int i)

@@ -55,14 +55,10 @@ internal static class GeometryFilters
             + $"pad={width}:{height}:(ow-iw)/2:(oh-ih)/2:eval=frame";
     }
 
-    private static string AspectNow(AspectRun[] runs)
-    {
-        if (runs is [var only])
-        {
-            return $"{Math.Clamp(only.Aspect, 0.1, 10):0.####}";
-        }
-        var half = runs.Length / 2;
-        var change = OutputClock.SecondsOfTicks(runs[half].Start + OutputClock.ShiftTicks - FilterGraph.RoundingTicks);
-        return $"if(gte(t,{change}),{AspectNow(runs[half..])},{AspectNow(runs[..half])})";
-    }
+    private static string AspectNow(AspectRun[] runs) =>
+        FilterGraph.Search(
+            runs,
+            run => $"gte(t,{OutputClock.SecondsOfTicks(run.Start + OutputClock.ShiftTicks - FilterGraph.RoundingTicks)})",
+            run => $"{Math.Clamp(run.Aspect, 0.1, 10):0.####}"
+        );
 }
