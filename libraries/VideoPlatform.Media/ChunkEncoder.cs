@@ -157,11 +157,15 @@ public sealed partial class ChunkEncoder(FfmpegRunner ffmpeg)
 
     private async Task<string> RunFfmpegAsync(FfmpegCommand command, CancellationToken ct)
     {
-        if ((ffmpeg.Build ?? await FfmpegBuild.ReadAsync(ffmpeg, command.WorkDir, ct)).HoldsBackFrames)
+        var apart = ChunkArguments.WithImagesApart(command.Arguments);
+        if (
+            apart.Count > command.Arguments.Count
+            && (ffmpeg.Build ?? await FfmpegBuild.ReadAsync(ffmpeg, command.WorkDir, ct)).HoldsBackFrames
+        )
         {
             try
             {
-                return await ffmpeg.RunAsync(command with { Arguments = ChunkArguments.WithImagesApart(command.Arguments) }, ct);
+                return await ffmpeg.RunAsync(command with { Arguments = apart }, ct);
             }
             catch (MediaFailureException failure) when (failure.Failure.Category is FailureCategory.Crash)
             {

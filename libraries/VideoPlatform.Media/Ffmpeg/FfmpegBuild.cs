@@ -1,6 +1,6 @@
 namespace VideoPlatform.Media.Ffmpeg;
 
-/// <summary>What the installed ffmpeg can do, by its own account. The output does not depend on it: see ADR 37.</summary>
+/// <summary>What the installed ffmpeg can do, by its own account. Plans do not depend on it: see ADR 37.</summary>
 /// <param name="Banner">Its version, its build options and the versions of its libraries.</param>
 public sealed record FfmpegBuild(string Banner, IReadOnlyList<string> VideoEncoders)
 {
