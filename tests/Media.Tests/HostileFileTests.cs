@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 using VideoPlatform.Media;
+using VideoPlatform.Media.Boxes;
 using VideoPlatform.Media.Planning;
 
 namespace Media.Tests;
@@ -47,6 +48,17 @@ public sealed class HostileFileTests
         );
         var withoutFtyp = content[BinaryPrimitives.ReadInt32BigEndian(content)..];
         Assert.Equal(refused.Message, (await RefusedAsync(withoutFtyp)).Message);
+    }
+
+    [Theory]
+    [InlineData("moov", "trak")]
+    [InlineData("moof", "mdia")]
+    public async Task Boxes_that_nest_without_end_are_refused(string outer, string inner)
+    {
+        const int Levels = 200_000;
+        var boxes = Enumerable.Range(1, Levels).SelectMany(level => Box.Header(level == 1 ? outer : inner, 8 * (Levels - level)));
+        var refused = await RefusedAsync([.. Box.Write("ftyp", "isom"u8), .. boxes]);
+        Assert.Equal("The file is damaged: its index has more than 16 levels of boxes.", refused.Message);
     }
 
     /// <summary>Checking the size of the first picture alone would miss this.</summary>

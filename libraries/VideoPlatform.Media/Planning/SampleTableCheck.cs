@@ -12,6 +12,9 @@ internal static class SampleTableCheck
     /// <summary>Maximum number of PCM samples per byte of compressed sound. Old QuickTime files count PCM samples.</summary>
     private const long MaxSoundSamplesPerByte = 2048;
 
+    /// <summary>Real tables are within five boxes. Thousands of levels would overflow the stack, and that ends the process.</summary>
+    private const int MaxDepth = 16;
+
     /// <summary>Size of an entry, for tables that have nothing but entries after the count.</summary>
     private static readonly Dictionary<string, int> _entryBytes = new()
     {
@@ -29,12 +32,12 @@ internal static class SampleTableCheck
     };
 
     /// <param name="content">A <c>moov</c> or <c>moof</c>, including its header.</param>
-    /// <exception cref="MediaUnusableException">A table declares more entries than the file can hold, or the file is encrypted.</exception>
+    /// <exception cref="MediaUnusableException">A table cannot fit into the file, boxes nest too deeply, or it is encrypted.</exception>
     public static void Run(ReadOnlyMemory<byte> content, long fileBytes)
     {
         try
         {
-            Check(Box.Enumerate(content), fileBytes, isSound: false);
+            Check(Box.Enumerate(content), fileBytes, isSound: false, depth: 0);
         }
         catch (InvalidDataException)
         {
@@ -42,18 +45,22 @@ internal static class SampleTableCheck
         }
     }
 
-    private static void Check(IEnumerable<Box> boxes, long fileBytes, bool isSound)
+    private static void Check(IEnumerable<Box> boxes, long fileBytes, bool isSound, int depth)
     {
+        if (depth > MaxDepth)
+        {
+            throw new MediaUnusableException($"The file is damaged: its index has more than {MaxDepth} levels of boxes.");
+        }
         foreach (var box in boxes)
         {
             var body = box.Body.Span;
             switch (box.Type)
             {
                 case "moov" or "trak" or "minf" or "stbl" or "edts" or "moof" or "traf" or "mvex" or "dinf":
-                    Check(Box.Enumerate(box.Body), fileBytes, isSound);
+                    Check(Box.Enumerate(box.Body), fileBytes, isSound, depth + 1);
                     break;
                 case "mdia":
-                    Check(Box.Enumerate(box.Body), fileBytes, Box.HandlerType(Box.TryFind(box.Body, "hdlr")?.Body) == "soun");
+                    Check(Box.Enumerate(box.Body), fileBytes, Box.HandlerType(Box.TryFind(box.Body, "hdlr")?.Body) == "soun", depth + 1);
                     break;
                 case "stsd"
                     when body.Length >= 16
