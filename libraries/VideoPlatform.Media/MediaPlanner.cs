@@ -130,6 +130,10 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var indexing = PacketIndex.ReadAsync(prober, readPath, probe, sampling, cuts, track, settings.MaxFrames, ct);
         await Task.WhenAll(sampling, indexing); // if both fail, the first one's reason is reported
         var (samples, index) = (await sampling, await indexing);
+        if (normalized?.EndTicks is { } end && index.Frames?.End < end)
+        {
+            index = index with { Frames = index.Frames with { End = end } };
+        }
         SourceReading reading = new(original, header, probe, samples, index)
         {
             Normalized = normalized,

@@ -6,7 +6,11 @@ namespace VideoPlatform.Media.Planning;
 
 /// <param name="Streams">The original's index of each stream.</param>
 /// <param name="Damaged">The audio streams among them that could not be decoded completely.</param>
-internal sealed record NormalizedSource(MediaFile File, List<int> Streams, IReadOnlyList<int> Damaged);
+internal sealed record NormalizedSource(MediaFile File, List<int> Streams, IReadOnlyList<int> Damaged)
+{
+    /// <summary>When a GIF ends, if all its frames were decoded. ffmpeg 5.1 does not write the last one's delay into Matroska.</summary>
+    public long? EndTicks { get; init; }
+}
 
 /// <summary>
 /// Remuxes a source whose container has no exact index into Matroska by stream copy. When chunks were read from the middle of MPEG-TS, AVI
@@ -72,7 +76,10 @@ internal sealed class Normalizer(FfmpegRunner ffmpeg, MediaSettings settings)
             streams.FindAll(stream =>
                 FfmpegFailures.ReportsDamagedAudio(messages, stream) || messages.Contains("[ogg @") || messages.Contains("[in#0/ogg @")
             )
-        );
+        )
+        {
+            EndTicks = probe.Demuxer == "gif" && messages == "" ? (long)Math.Round(probe.DurationSeconds * VideoPlan.Timescale) : null,
+        };
     }
 
     /// <summary>These containers declare no aspect, and a broadcast changes it between programmes.</summary>
