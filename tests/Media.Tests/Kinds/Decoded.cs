@@ -51,7 +51,8 @@ internal sealed record Heard(int Channels, float[] Samples)
     public static async Task<Heard> OfAsync(Published video)
     {
         var track = video.Catalogue.Audio[0];
-        var raw = await Sources.MakeAsync("heard", "raw", ["-i", video.PlaylistOf(track), "-ar", $"{Rate}", "-f", "f32le"]);
+        string[] fromZero = ["-copyts", "-af", "atrim=start=0"]; // 5.1 also decodes the priming, at negative times
+        var raw = await Sources.MakeAsync("heard", "raw", ["-i", video.PlaylistOf(track), .. fromZero, "-ar", $"{Rate}", "-f", "f32le"]);
         return new(track.Channels, MemoryMarshal.Cast<byte, float>(await File.ReadAllBytesAsync(raw, Ct)).ToArray());
     }
 
