@@ -157,10 +157,18 @@ public static class Sources
         var list = arguments.ToList();
         return _made
             .GetOrAdd($"{name}.{extension} {string.Join(' ', list)}", _ =>
-                new(() => GeneratedFiles.MakeAsync(Path.Combine(NewFolder(name), $"{name}.{extension}"), list))
+                new(async () =>
+                    await GeneratedFiles.MakeAsync(Path.Combine(NewFolder(name), $"{name}.{extension}"), await ForBuildAsync(list))
+                )
             )
             .Value;
     }
+
+    /// <summary>conda-forge's ffmpeg 5.1 has only its own Vorbis encoder, which needs stereo.</summary>
+    private static async Task<List<string>> ForBuildAsync(List<string> arguments) =>
+        arguments.IndexOf("libvorbis") is >= 0 and var at && !(await Tool.RunAsync("ffmpeg", "-encoders")).Output.Contains("libvorbis")
+            ? [.. arguments[..at], "vorbis", "-strict", "-2", "-ac", "2", .. arguments[(at + 1)..]]
+            : arguments;
 
     /// <summary>Encodes generated pictures and sound.</summary>
     /// <param name="encode">The encoder's arguments, separated by spaces.</param>
