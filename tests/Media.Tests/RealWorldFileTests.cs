@@ -251,8 +251,8 @@ public sealed class RealWorldFileTests
                 heard,
                 "-copyts",
                 "-af",
-                "atrim=start=0," // 5.1 also decodes the silent priming
-                    + "bandpass=f=440:width_type=h:w=10,astats=metadata=1:reset=48,ametadata=print:key=lavfi.astats.Overall.RMS_level:file=-",
+                "atrim=start=0,bandpass=f=440:width_type=h:w=10," // 5.1 also decodes the silent priming
+                    + "astats=metadata=1:reset=48,ametadata=print:key=lavfi.astats.Overall.RMS_level:file=-",
                 "-f",
                 "null",
                 "-"
