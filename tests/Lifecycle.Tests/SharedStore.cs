@@ -20,7 +20,12 @@ public sealed class SharedStore(Servers servers) : IAsyncLifetime
     {
         foreach (var table in (string[])["videos", "workers", "webhooks"]) // and, by cascade, all that belongs to them
         {
-            await Store.ExecuteAsync($"delete from {table}");
+            // One statement for thousands of videos can outlast the command timeout.
+            int deleted;
+            do
+            {
+                deleted = await Store.ExecuteAsync($"delete from {table} where id in (select id from {table} limit 500)");
+            } while (deleted > 0);
         }
     }
 
