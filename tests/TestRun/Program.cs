@@ -95,7 +95,10 @@ using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop)
 
 // Three assemblies at a time keep two cores busy. Many long tests broadcast or play in real time, and fail beside two other assemblies.
 var isShort = lane is Lane.Usual or Lane.Thorough && names.Count == 0 && ffmpeg is null;
-var atATime = isShort ? 3 : 2;
+var atATime =
+    isShort ? 3
+    : lane is Lane.Containers ? 1
+    : 2; // a deployment under load needs both cores
 
 // Long ones and those that mostly wait come early, so that both cores are busy to the end, also while the servers stop. Budgets are seconds
 // on two cores, at least twice the usual duration.
