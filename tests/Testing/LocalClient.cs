@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Net.Security;
 
 namespace Testing;
 
@@ -6,9 +7,27 @@ public static class LocalClient
 {
     /// <summary>Creates a client that accepts any certificate on loopback, such as the one that deploy/start generates.</summary>
     [SuppressMessage("Security", "MA0039", Justification = "Only for servers that the test has started.")]
-    public static HttpClient Create(Uri? address = null) =>
-        new(new HttpClientHandler { ServerCertificateCustomValidationCallback = (request, _, _, _) => request.RequestUri!.IsLoopback })
+    public static HttpClient Create(Uri? address = null)
+    {
+        SocketsHttpHandler sockets = new() { ConnectTimeout = TimeSpan.FromSeconds(15) };
+        sockets.SslOptions.RemoteCertificateValidationCallback = (stream, _, _, _) =>
+            new UriBuilder("https", ((SslStream)stream).TargetHostName).Uri.IsLoopback;
+        return new(new UnansweredConnections(sockets)) { BaseAddress = address };
+    }
+
+    /// <summary>Reports a connection that is never accepted like a refused one. Both occur while the gateway is replaced.</summary>
+    private sealed class UnansweredConnections(HttpMessageHandler inner) : DelegatingHandler(inner)
+    {
+        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {
-            BaseAddress = address,
-        };
+            try
+            {
+                return await base.SendAsync(request, cancellationToken);
+            }
+            catch (OperationCanceledException late) when (late.InnerException is TimeoutException)
+            {
+                throw new HttpRequestException(HttpRequestError.ConnectionError, late.InnerException.Message, late);
+            }
+        }
+    }
 }
