@@ -104,16 +104,16 @@ var atATime =
 // on two cores, at least twice the usual duration.
 TestAssembly[] assemblies =
 [
-    new("EndToEnd.Tests", 1200, SharesServers: false),
-    new("Worker.Tests", 1200),
-    new("Lifecycle.Tests", 1400),
+    new("EndToEnd.Tests", 1800, SharesServers: false),
+    new("Worker.Tests", 1450),
+    new("Lifecycle.Tests", 1950),
     new("Media.Tests", 1600, SharesServers: false),
-    new("AppHost.Tests", 850, SharesServers: false),
+    new("AppHost.Tests", 950, SharesServers: false),
     new("Live.Tests", 300),
     new("Storage.Tests", 700, Computes: true),
     new("Streaming.Tests", 400),
-    new("Backup.Tests", 400),
-    new("Web.Tests", 100, SharesServers: false),
+    new("Backup.Tests", 500),
+    new("Web.Tests", 120, SharesServers: false),
     new("Captions.Tests", 60, SharesServers: false),
 ];
 var encoding = Array.FindAll(assemblies, assembly => assembly.Name is "Media.Tests" or "Worker.Tests");
