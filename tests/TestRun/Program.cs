@@ -18,7 +18,7 @@ const string Help = """
       --full     runs the long tests too; one to two hours
       --browser  runs only the web client and other players, in these browsers
       --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade, a move; about an hour
-      --containers  builds the images and runs the procedures of docs/administering/deploy.md with Podman; about half an hour
+      --containers  builds the images and runs the procedures of docs/administering/deploy.md with Podman; about an hour
       --stores   runs the store tests on MinIO, Ceph, SeaweedFS and under providers' limits; PgBouncer; a failover
       --cluster  builds the images and runs the procedures of docs/administering/kubernetes.md on two nodes; needs root; about half an hour
       --faults   runs clients in the same cluster while pods, nodes and stores fail
