@@ -203,9 +203,17 @@ public sealed class PlaybackTests(Platform platform)
         watcher.Click("media-control-bar media-play-button");
         await watcher.UntilAsync($"video.paused && {Behind} > 4");
         var pausedAt = watcher.Evaluate<double>("video.currentTime");
+        watcher.Run(
+            """
+            let position = video.currentTime;
+            window.skipped = 0;
+            video.addEventListener('timeupdate', () => video.seeking || (position = video.currentTime));
+            video.addEventListener('seeking', () => (window.skipped += Math.abs(video.currentTime - position)));
+            """
+        );
         watcher.Click("media-control-bar media-play-button");
-        await watcher.UntilAsync($"video.currentTime > {pausedAt} + 1");
-        Assert.True(watcher.Evaluate<double>(Behind) > 3);
+        await watcher.UntilAsync($"video.currentTime > {pausedAt} + 1 && !video.seeking");
+        Assert.InRange(watcher.Evaluate<double>("window.skipped"), 0, 1);
     }
 
     /// <summary>Uploads a lecture, and waits on its page until the first frame is decoded.</summary>
