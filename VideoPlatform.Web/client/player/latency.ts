@@ -36,6 +36,7 @@ export function latency(player: HTMLElement, video: HTMLVideoElement & { api?: H
   });
   video.addEventListener('play', ({ timeStamp }) => {
     if (timeStamp - pausedAt > minPause) isFollowing = false;
+    pausedAt = Number.NaN;
   });
   video.addEventListener('seeking', () => {
     if (video.currentTime < position - 1 && !wantsEdge) isFollowing = false;
@@ -56,7 +57,8 @@ export function latency(player: HTMLElement, video: HTMLVideoElement & { api?: H
     const { api } = video;
     if (!video.seeking) position = video.currentTime;
     const edge = api?.liveSyncPosition;
-    if (!holdBack || !api || !edge || video.paused || video.seeking) return;
+    const isPaused = video.paused || !Number.isNaN(pausedAt); // `paused` changes before the play event arrives
+    if (!holdBack || !api || !edge || isPaused || video.seeking) return;
     if (performance.now() - stalledAt > calmAfter && (api.targetLatency ?? 0) > holdBack) api.targetLatency = holdBack;
     if (edge - video.currentTime <= maxBehind / 2) isFollowing = true;
     else if (isFollowing && edge - video.currentTime > maxBehind) video.currentTime = edge;

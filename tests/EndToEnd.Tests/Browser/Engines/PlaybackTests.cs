@@ -209,6 +209,8 @@ public sealed class PlaybackTests(Platform platform)
             window.skipped = 0;
             video.addEventListener('timeupdate', () => video.seeking || (position = video.currentTime));
             video.addEventListener('seeking', () => (window.skipped += Math.abs(video.currentTime - position)));
+            // WebKit also sends this during a pause, so one can be queued ahead of the play event.
+            player.addEventListener('mediaplayrequest', () => video.dispatchEvent(new Event('timeupdate')));
             """
         );
         watcher.Click("media-control-bar media-play-button");
