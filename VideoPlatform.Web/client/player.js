@@ -19,6 +19,7 @@ import { focus } from './player/focus.ts';
 import { keys } from './player/keys.js';
 import { latency } from './player/latency.ts';
 import { liveCaptions } from './player/live-captions.ts';
+import { liveStart } from './player/live-start.ts';
 import { menus } from './player/menus.ts';
 import { moments } from './player/moments.ts';
 import { nativeCaptions } from './player/native.ts';
@@ -64,6 +65,7 @@ function prepare(player) {
   if (!isLive) speed(player, video);
   seekable(video);
   latency(player, video);
+  if (isLive) liveStart(video);
   if (isLive) discontinuities(video);
   beacon(player, video);
   const play = () => playAlone(video, () => show('muted'));

@@ -43,6 +43,38 @@ public sealed class LowLatencyPlaybackTests(Platform platform)
         await stream.RecordedAsync();
     }
 
+    /// <summary>hls.js alone hangs in most such starts but not in all, hence the rounds.</summary>
+    [Fact]
+    public async Task The_player_starts_although_its_first_audio_playlist_is_late()
+    {
+        await Pool.IdleAsync(platform);
+        using var account = await Account.NewAsync(platform);
+        var stream = await TestStream.ProvisionedAsync(platform, account, metadata: new { latency = "low" });
+        await using var visitor = await Visitor.OpenAsync(platform);
+        await using var broadcaster = Broadcaster.Push(await stream.PushUrlAsync());
+        await stream.StatusAsync("LIVE", Timely.Within(60));
+
+        for (var round = 0; round < 3; round++)
+        {
+            await visitor.Page.RouteAsync("**/manifest/audio*", route => DelayAsync(route, 5000), new() { Times = 1 });
+            await visitor.Page.RouteAsync("**/segment/*p-*", route => DelayAsync(route, 150));
+            await visitor.Page.GotoAsync($"/live/{stream.Id}");
+            await visitor.VideoAsync("video.played.length && !video.seeking && video.currentTime > video.played.start(0) + 3");
+            await visitor.Page.UnrouteAllAsync(new() { Behavior = UnrouteBehavior.IgnoreErrors });
+            await visitor.Page.GotoAsync("about:blank");
+        }
+
+        Assert.Empty(visitor.Errors);
+        await broadcaster.FinishAsync();
+        await stream.RecordedAsync();
+
+        static async Task DelayAsync(IRoute route, int milliseconds)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(milliseconds), TimeProvider.System, Ct);
+            await route.ContinueAsync();
+        }
+    }
+
     [Fact]
     public async Task The_player_continues_after_a_reconnect_that_follows_a_very_short_segment()
     {
