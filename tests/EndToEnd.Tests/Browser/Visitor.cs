@@ -107,12 +107,23 @@ internal sealed class Visitor : IAsyncDisposable
     }
 
     /// <summary>Waits until a condition about the player's video element is true.</summary>
-    public Task VideoAsync(string condition) =>
-        Page.WaitForFunctionAsync(
-            $"() => {{ const video = document.querySelector('hls-video'); return video?.api && ({condition}); }}",
-            null,
-            new() { Timeout = WithinMilliseconds }
-        );
+    public async Task VideoAsync(string condition)
+    {
+        const string Prelude = "const video = document.querySelector('hls-video');";
+        try
+        {
+            await Page.WaitForFunctionAsync(
+                $"() => {{ {Prelude} return video?.api && ({condition}); }}",
+                null,
+                new() { Timeout = WithinMilliseconds }
+            );
+        }
+        catch (TimeoutException timeout)
+        {
+            var state = await Page.EvaluateAsync<string>($"() => {{ {Prelude} {VideoState.Script} }}");
+            throw new TimeoutException($"Still false: {condition}. The video: {state}", timeout);
+        }
+    }
 
     /// <summary>Replaces the limits of the page's network. Rates are bytes a second, and -1 is no limit.</summary>
     public async Task LimitNetworkAsync(long upload = -1, long download = -1, int latencyMilliseconds = 0, bool isOffline = false)

@@ -70,10 +70,7 @@ internal sealed class Watcher : IAsyncDisposable
                     $$"""
                     (() => {
                       try { if ({{condition}}) return ''; } catch {}
-                      if (!video?.buffered) return `no player: ${document.body?.innerText.slice(0, 200)}`;
-                      const { buffered, currentTime, paused, readyState, videoHeight, error } = video;
-                      const ranges = Array.from(buffered, (_, i) => [buffered.start(i), buffered.end(i)]);
-                      return JSON.stringify({ currentTime, paused, readyState, videoHeight, ranges, error: error?.message });
+                      {{VideoState.Script}}
                     })()
                     """
                 ),
