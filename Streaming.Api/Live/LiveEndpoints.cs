@@ -87,7 +87,7 @@ internal sealed class LiveEndpoints(
             {
                 { Stream.IsSwept: true } => Problems.UnknownVideo.ToResult().ExecuteAsync(context),
                 { NotReady: { } problem } => problem.ExecuteAsync(context),
-                { HasReplay: true } => ReplayAsync(context, null),
+                { NeedsReplay: true } => ReplayAsync(context, null),
                 _ when view.Multivariant(grant) is { } playlist => SendAsync(context, view, playlist, grant),
                 _ => Problems.UnknownTrack.ToResult().ExecuteAsync(context),
             }

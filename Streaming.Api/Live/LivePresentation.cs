@@ -40,7 +40,8 @@ internal static class LivePresentation
                 ?? newest;
             var (peak, average) = Rate(timeline, rated, rated.IndexFor(row.Name, row.IsVideo));
             var segments = SegmentsOf(timeline, row, hasParts: edge is not null);
-            return new(row.Name, row.Codecs, peak, average, stream.HasEnded ? segments : segments.Concat(OpenSegmentOf(timeline, row)))
+            var open = stream.HasEnded || isReplay ? [] : OpenSegmentOf(timeline, row);
+            return new(row.Name, row.Codecs, peak, average, segments.Concat(open))
             {
                 Video = row.IsVideo ? new(row.Width ?? 0, row.Height ?? 0, row.FrameRate) : null,
                 Audio = row.IsVideo ? null : new("Audio", "und", Channels: 2, IsDefault: true),

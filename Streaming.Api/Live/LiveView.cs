@@ -31,8 +31,11 @@ internal sealed class LiveView(LiveStreamRow stream, LiveTimeline timeline, Live
     /// <summary><see langword="null"/> unless the stream has low latency.</summary>
     public LiveEdge? Edge => _presentation.Value.Edge;
 
-    /// <summary>Whether the broadcast is over, and longer than the window. Its worker can still be adding the last segments.</summary>
-    public bool HasReplay => (stream.HasEnded || StreamLifecycle.IsOver(stream.Status)) && timeline.Window.Span is [{ Sequence: > 0 }, ..];
+    /// <summary>Whether the broadcast is over. Its worker can still be adding the last segments.</summary>
+    public bool HasReplay => (stream.HasEnded || StreamLifecycle.IsOver(stream.Status)) && !timeline.Window.IsEmpty;
+
+    /// <summary>Whether a new player would miss the beginning: the live playlists have no end yet, or have dropped segments.</summary>
+    public bool NeedsReplay => HasReplay && (!stream.HasEnded || timeline.Window.Span[0].Sequence > 0);
 
     /// <summary>Why there is no playlist, or <see langword="null"/> if there is one.</summary>
     public ProblemResult? NotReady { get; } =

@@ -54,6 +54,20 @@ public sealed class LowLatencyTests(LiveStack stack) : IClassFixture<LiveStack>
     }
 
     [Fact]
+    public async Task A_replay_lists_no_part_of_the_unfinished_segment()
+    {
+        await BeginAsync();
+        while (_parts < 41)
+        {
+            await AddAsync();
+        }
+
+        await stack.Store.ExecuteAsync("update streams set status = 'COMPLETE' where id = $1", _broadcast.Id);
+
+        Assert.EndsWith("../segment/v1-240p-00019.m4s\n", await GetAsync("manifest/replay-240p"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Requests_wait_for_their_part_their_segment_or_the_end()
     {
         await BeginAsync();

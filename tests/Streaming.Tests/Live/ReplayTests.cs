@@ -42,5 +42,21 @@ public sealed class ReplayTests(LiveStack stack) : IClassFixture<LiveStack>
         Assert.Equal(HttpStatusCode.NotFound, await stack.Replica.StatusAsync(first));
     }
 
+    [Fact]
+    public async Task A_broadcast_within_the_window_starts_at_its_beginning_while_its_worker_finishes()
+    {
+        var broadcast = await stack.BeginAsync();
+        await broadcast.ConnectAsync(away: 0, "480p", "audio");
+        await broadcast.AddAsync([new Encoded("480p", [1]), new Encoded("audio", [2])]);
+        await stack.Store.ExecuteAsync("update streams set status = 'COMPLETE' where id = $1", broadcast.Id);
+
+        var variant = (await TextAsync($"{broadcast.Path}/manifest")).Split('\n').First(line => line is [not '#', ..]);
+        var open = await TextAsync($"{broadcast.Path}/{variant}");
+        Assert.Contains("#EXT-X-START:TIME-OFFSET=0\n", open, StringComparison.Ordinal);
+
+        await broadcast.EndAsync();
+        Assert.Equal(open + "#EXT-X-ENDLIST\n", await TextAsync($"{broadcast.Path}/{variant}"));
+    }
+
     private Task<string> TextAsync(string path) => stack.Replica.Client.GetStringAsync(path, Ct);
 }

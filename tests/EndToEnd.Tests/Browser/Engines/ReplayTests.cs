@@ -56,6 +56,36 @@ public sealed class ReplayTests(Platform platform)
         );
     }
 
+    [Theory]
+    [Trait("Category", "Browser")]
+    [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
+    public async Task A_latecomer_starts_at_the_beginning_although_the_worker_has_not_finished(Engine engine)
+    {
+        await Pool.IdleAsync(platform);
+        using var owner = await Account.NewAsync(platform);
+        var stream = await TestStream.ProvisionedAsync(platform, owner);
+        await using var broadcaster = Broadcaster.Push(await stream.PushUrlAsync());
+        await using var watcher = await Watcher.OpenAsync(engine);
+        await stream.StatusAsync("LIVE", Timely.Within(60));
+        await Poll.UntilAsync(
+            () => owner.Http.GetStringAsync($"/stream/{stream.Id}/manifest/audio", Ct),
+            playlist => playlist.AsSpan().Count("#EXTINF") >= 6,
+            Timely.Within(60),
+            "twice the hold-back"
+        );
+
+        await using (await StoppedProcesses.StopAsync(platform))
+        {
+            using var response = await owner.Http.PutAsJsonAsync("/streams", new { streamId = stream.Id, status = "COMPLETE" }, Ct);
+            response.EnsureSuccessStatusCode();
+            await watcher.GoAsync(platform, $"/live/{stream.Id}");
+            await watcher.PlayAsync();
+            Assert.InRange(watcher.Evaluate<double>("video.played.start(0)"), 0, 1);
+        }
+
+        await stream.RecordedAsync();
+    }
+
     /// <summary>Sends ten times as fast as real time, once the worker's encoder has started.</summary>
     private static async Task PushAsync(byte[] file, int seconds, string url)
     {
