@@ -1,4 +1,5 @@
 import { canPlay } from './native.ts';
+import { recovery } from './recovery.ts';
 import { canSeek } from './webkit.ts';
 
 /**
@@ -8,7 +9,7 @@ import { canSeek } from './webkit.ts';
  */
 export function failures(player, video) {
   const box = player.querySelector('.failure');
-  let isCutOff = false, hasAccess = true, repairedAt = 0, goOnAt = 0, timer;
+  let isCutOff = false, hasAccess = true, goOnAt = 0, timer;
 
   const doubtAccess = () => player.dispatchEvent(new Event('accessdoubted'));
   const say = why => {
@@ -58,12 +59,13 @@ export function failures(player, video) {
         if (status === 404 || status === 410) say('gone');
         else if (status === 401 || status === 403) say('refused');
         else reconnect(api);
-      } else if (type === 'mediaError' && Date.now() - repairedAt > 10000) {
-        repairedAt = Date.now();
-        api.recoverMediaError();
-      } else say('unplayable');
+      } else if (type !== 'mediaError') say('unplayable');
     });
   });
+  recovery(video, (position, isPlaying) => {
+    goOnAt = position;
+    if (hasAccess) reload(isPlaying);
+  }, () => say('unplayable'));
   video.addEventListener('error', () => !video.api && say('unplayable')); // browsers that play HLS themselves
   player.addEventListener('accessended', () => {
     say('withdrawn');

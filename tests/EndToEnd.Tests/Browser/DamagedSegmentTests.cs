@@ -1,0 +1,71 @@
+using Microsoft.Playwright;
+using Testing.Media;
+
+namespace EndToEnd.Tests.Browser;
+
+/// <summary>The second segment is damaged on its way to a player that is already playing.</summary>
+[Trait("Category", "Browser")]
+public sealed class DamagedSegmentTests(Platform platform)
+{
+    /// <summary>The browser notices a wrong length as it buffers the segment, and a wrong slice only as it decodes it.</summary>
+    public enum Damage
+    {
+        Length,
+        Slice,
+    }
+
+    [Theory]
+    [InlineData(Damage.Length)]
+    [InlineData(Damage.Slice)]
+    public async Task Playback_continues_at_its_position_if_the_segment_is_whole_the_next_time(Damage damage)
+    {
+        await using var visitor = await Visitor.OpenAsync(platform);
+        await PlayAsync(visitor, damage, times: 1);
+
+        await visitor.VideoAsync("video.currentTime > 9 && video.played.start(0) > 1");
+        Assert.True(await visitor.Page.Locator(".failure").IsHiddenAsync());
+    }
+
+    [Theory]
+    [InlineData(Damage.Length)]
+    [InlineData(Damage.Slice)]
+    public async Task The_viewer_is_told_if_it_stays_damaged(Damage damage)
+    {
+        await using var visitor = await Visitor.OpenAsync(platform);
+        await PlayAsync(visitor, damage, times: null);
+
+        await Assertions
+            .Expect(visitor.Page.Locator("[data-why=unplayable]"))
+            .ToBeVisibleAsync(new() { Timeout = Visitor.WithinMilliseconds });
+    }
+
+    private async Task PlayAsync(Visitor visitor, Damage damage, int? times)
+    {
+        using var owner = await Account.NewAsync(platform);
+        var video = await owner.Http.UploadAsync(
+            await Sources.ClipAsync(
+                "web-damage",
+                "mp4",
+                Sources.Picture("25", 20, size: "160x90"),
+                Sources.Sine(20),
+                "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -c:a aac"
+            )
+        );
+        await platform.EndsAsync(video, "READY");
+        TaskCompletionSource playing = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        await visitor.Page.RouteAsync("**/segment/*p-00001.m4s*", DamageAsync, new() { Times = times });
+        await visitor.Page.GotoAsync($"/watch/{video}");
+        await visitor.PlayAsync();
+        await visitor.VideoAsync("video.currentTime > 1.5");
+        playing.SetResult();
+
+        async Task DamageAsync(IRoute route)
+        {
+            var segment = await platform.Http.GetByteArrayAsync(route.Request.Url);
+            var length = segment.AsSpan().IndexOf("mdat"u8) + 4;
+            segment.AsSpan(damage == Damage.Length ? length : length + 5, 100).Fill(0xFF);
+            await playing.Task;
+            await route.FulfillAsync(new() { BodyBytes = segment });
+        }
+    }
+}
