@@ -62,10 +62,7 @@ export function failures(player, video) {
       } else if (type !== 'mediaError') say('unplayable');
     });
   });
-  recovery(video, (position, isPlaying) => {
-    goOnAt = position;
-    if (hasAccess) reload(isPlaying);
-  }, () => say('unplayable'));
+  recovery(video, () => say('unplayable'));
   video.addEventListener('error', () => !video.api && say('unplayable')); // browsers that play HLS themselves
   player.addEventListener('accessended', () => {
     say('withdrawn');

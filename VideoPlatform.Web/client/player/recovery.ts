@@ -11,17 +11,17 @@ const samePlace = 10;
  * Continues after media that the browser could not buffer or decode. hls.js does not notice a decoding error once it has nothing more to
  * load.
  */
-export function recovery(
-  video: HTMLVideoElement & { api?: Hls },
-  reload: (position: number, isPlaying: boolean) => void,
-  giveUp: () => void,
-): void {
+export function recovery(video: HTMLVideoElement & { api?: Hls }, giveUp: () => void): void {
+  let timer: number | undefined;
+  let isFatal = false;
+  let failedAt: number | undefined;
+
   // The element can forget both when hls.js resets it.
   let position = 0;
   let isPlaying = false;
-  let failedAt = Number.NaN;
   video.addEventListener('timeupdate', () => {
-    if (video.readyState) position = video.currentTime;
+    position = video.currentTime || position;
+    if (failedAt !== undefined && Math.abs(position - failedAt) > samePlace) failedAt = undefined;
   });
   video.addEventListener('play', () => {
     isPlaying = true;
@@ -30,21 +30,38 @@ export function recovery(
     if (!video.error) isPlaying = false;
   });
 
-  video.addEventListener('error', () => recoverIf(() => Boolean(video.error)));
+  video.addEventListener('error', recoverSoon);
   video.addEventListener('hls', event => {
+    isFatal = false;
     (event as CustomEvent<Hls>).detail.on('hlsError' as Events.ERROR, (_, { fatal, type, details }) => {
-      if (fatal && type === 'mediaError') recoverIf(() => true);
-      else if (details === 'mediaSourceRequiresReset' && isPlaying) video.play().catch(() => {});
+      if (fatal && type === 'mediaError') {
+        isFatal = true;
+        recoverSoon();
+      } else if (details === 'mediaSourceRequiresReset') resume();
     });
   });
 
-  function recoverIf(isStillBroken: () => boolean): void {
+  function recoverSoon(): void {
+    clearTimeout(timer);
+    timer = setTimeout(recover, grace);
+  }
+
+  /** Keeps the instance of hls.js, because a new one would count a broadcast's time from another start. */
+  function recover(): void {
     const { api } = video;
-    setTimeout(() => {
-      if (!api || api !== video.api || !video.isConnected || !isStillBroken()) return;
-      if (Math.abs(position - failedAt) < samePlace) giveUp();
-      else reload(position, isPlaying);
-      failedAt = position;
-    }, grace);
+    if (!api?.media || !video.isConnected || !(isFatal || video.error)) return;
+    if (failedAt !== undefined) {
+      giveUp();
+      return;
+    }
+    failedAt = position;
+    isFatal = false;
+    api.recoverMediaError();
+    api.startLoad(position || -1); // a fatal error has stopped it
+    resume();
+  }
+
+  function resume(): void {
+    if (isPlaying) video.play().catch(() => {});
   }
 }
