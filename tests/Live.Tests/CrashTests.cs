@@ -128,7 +128,7 @@ public sealed class CrashTests(Servers servers) : IAsyncLifetime
     {
         await DiesAsync(FaultPoint.OutboxAfterPublish, "", process => process.TryAsync(HttpMethod.Post, Requests.Stream(_id)));
         await using var next = new LiveProcess(_store, _faults);
-        await Poll.UntilAsync(() => _tap.Of(_id).Count, count => count == 2, StreamRows.Within, "the event a second time");
+        await Poll.UntilAsync(() => _tap.Deliveries.Of(_id).Count, count => count >= 2, StreamRows.Within, "the event a second time");
         await _tap.HearsAsync(_id, "StreamProvisionRequested");
         await OutboxIsEmptyAsync();
     }

@@ -46,6 +46,15 @@ public sealed class StatusUpdateTests(LiveFixture live) : IClassFixture<LiveFixt
     public async Task LIVE_that_overtakes_the_workflow_is_heard_behind_READY()
     {
         var id = await live.Store.InsertAsync(StreamStatus.Ready, WorkflowState.PublishReadyNotification, due: 3600, confirmation: "ready");
+        // A second READY would have the same message id, so listeners cannot tell it from a repeated delivery.
+        await live.Store.ExecuteAsync(
+            """
+            create table emitted (message_id uuid);
+            create function emit() returns trigger language plpgsql security definer
+            as 'begin insert into emitted values (new.message_id); return new; end';
+            create trigger emit after insert on outbox for each row execute function emit()
+            """
+        );
         await using var tap = await live.Servers.TapAsync();
         Assert.Equal(200, (await live.Host.PutAsync(Requests.Status(id, "LIVE"))).Status);
         Assert.Equal(["READY", "LIVE"], (await tap.HearsAsync(id, "READY", "LIVE")).Select(heard => heard.Name));
@@ -54,8 +63,8 @@ public sealed class StatusUpdateTests(LiveFixture live) : IClassFixture<LiveFixt
         await live.Store.ExecuteAsync("update streams set workflow_due = now() where id = $1", id);
         await live.Store.UntilAsync(id, "LIVE WorkflowSucceeded");
         Assert.Equal(200, (await live.Host.PutAsync(Requests.Status(id, "COMPLETE"))).Status);
-        await tap.HearsAsync(id, "READY", "LIVE", "COMPLETE");
-        Assert.Equal(3, tap.Of(id).Count);
+        var ready = (await tap.HearsAsync(id, "READY", "LIVE", "COMPLETE"))[0];
+        Assert.Equal(1, await live.Store.ScalarAsync<long>("select count(*) from emitted where message_id = $1::uuid", ready.MessageId));
     }
 
     [Fact]

@@ -16,8 +16,10 @@ internal static class StreamEvents
 
     public static Task<EventTap> TapAsync(this Servers servers) => EventTap.OpenAsync(servers.RabbitMQ, Topology.StreamEvents, "stream.#");
 
-    public static List<HeardEvent> Of(this EventTap tap, string streamId) =>
-        [.. tap.All.Where(heard => heard.Body.GetProperty("detail").GetProperty("streamId").GetString() == streamId)];
+    public static List<HeardEvent> Of(this EventTap tap, string streamId) => tap.All.Of(streamId);
+
+    public static List<HeardEvent> Of(this IEnumerable<HeardEvent> events, string streamId) =>
+        [.. events.Where(heard => heard.Body.GetProperty("detail").GetProperty("streamId").GetString() == streamId)];
 
     /// <summary>Waits for exactly these events. Each can arrive more than once, but with the same message id.</summary>
     public static async Task<List<HeardEvent>> HearsAsync(this EventTap tap, string streamId, params string[] names)
@@ -29,10 +31,7 @@ internal static class StreamEvents
             $"the events {string.Join(' ', names)} of {streamId}"
         );
         var heard = tap.Of(streamId);
-        Assert.All(heard.GroupBy(each => each.Name), same =>
-            Assert.Single(same.Select(each => each.MessageId).Distinct(StringComparer.Ordinal))
-        );
-        Assert.Equal(names.Length, heard.Select(each => each.MessageId).Distinct(StringComparer.Ordinal).Count());
+        Assert.Equal(names.Order(StringComparer.Ordinal), heard.Select(each => each.Name).Order(StringComparer.Ordinal));
         return heard;
     }
 }

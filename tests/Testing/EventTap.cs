@@ -15,7 +15,11 @@ public sealed class EventTap : IAsyncDisposable
 
     private EventTap(IConnection connection) => _connection = connection;
 
-    public IReadOnlyCollection<HeardEvent> All => _all;
+    /// <summary>With repetitions: the relay sends a batch again if the broker has not confirmed all of it.</summary>
+    public IReadOnlyCollection<HeardEvent> Deliveries => _all;
+
+    /// <summary>Each event once, as for a consumer that remembers message ids.</summary>
+    public IReadOnlyCollection<HeardEvent> All => [.. _all.DistinctBy(heard => heard.MessageId, StringComparer.Ordinal)];
 
     /// <param name="broker">The broker's address.</param>
     /// <param name="pattern">The routing keys to receive.</param>
