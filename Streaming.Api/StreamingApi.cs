@@ -18,7 +18,7 @@ namespace Streaming.Api;
 /// <summary>Composes the service, for Program, tests and benchmarks.</summary>
 public static class StreamingApi
 {
-    public static WebApplication Build(string[] args)
+    public static WebApplication Build(string[] args, TimeProvider? time = null)
     {
         var builder = WebApplication.CreateBuilder(args);
 
@@ -29,6 +29,10 @@ public static class StreamingApi
             .AddRabbitMQ("messaging")
             .AddS3("storage", bucket => builder.Services.AddSingleton(new Bucket(bucket)));
         builder.Services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddObjectStore().AddStoreRetries();
+        if (time is not null)
+        {
+            builder.Services.AddSingleton(time);
+        }
 
         // 2. Settings, validated at start.
         builder.Services.AddValidatedOptions<StreamingOptions>(StreamingOptions.Section);

@@ -22,6 +22,12 @@ public sealed record Caching(StringValues Clients, StringValues GatewaySeconds)
     /// </summary>
     public static readonly Caching Growing = new("public, max-age=1", "1");
 
+    /// <summary>
+    /// How long a replica without the database still trusts who may watch a live stream, or an unfinished or changed video. With the
+    /// gateway's 30 s, this is under the promised 60.
+    /// </summary>
+    public static readonly TimeSpan UncheckedFor = TimeSpan.FromSeconds(25);
+
     /// <summary>For answers to a playback token: no cache may show them to anyone else, or after the token has expired.</summary>
     private static readonly Caching _private = new("private, no-store", "0");
 

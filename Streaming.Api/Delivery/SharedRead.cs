@@ -12,9 +12,13 @@ public sealed class SharedRead<T>(TimeSpan within, TimeProvider time)
     private bool _reads;
     private Task _last = Task.CompletedTask;
     private long _triedAt;
+    private long _readAt;
 
     /// <summary>The time since the last read, even a failed one, so that not every request waits for an unavailable database.</summary>
     public TimeSpan Age => time.GetElapsedTime(Volatile.Read(ref _triedAt));
+
+    /// <summary>The time since the last successful read began.</summary>
+    public TimeSpan SinceSuccess => time.GetElapsedTime(Volatile.Read(ref _readAt));
 
     /// <param name="read">The same for all callers, who share it and its token.</param>
     /// <param name="failed">Returns the result of a read that has met an outage or taken too long.</param>
@@ -78,7 +82,10 @@ public sealed class SharedRead<T>(TimeSpan within, TimeProvider time)
     private async Task<T> ReadAsync(Func<CancellationToken, Task<T>> read)
     {
         using CancellationTokenSource deadline = new(within, time);
-        return await read(deadline.Token);
+        var began = time.GetTimestamp();
+        var result = await read(deadline.Token);
+        Volatile.Write(ref _readAt, began);
+        return result;
     }
 
     /// <summary>Returns the callers for which a read begins now. Later ones wait for the next.</summary>

@@ -17,7 +17,7 @@ internal sealed partial class LiveStream
 
     /// <summary>Returns a view for a request that says itself how new its playlist must be.</summary>
     public async ValueTask<Answer<LiveView>> RecentAsync(CancellationToken ct) =>
-        Volatile.Read(ref _isFollowing) && _view is { Edge: not null } view && reading.Time.GetElapsedTime(_asOf) < 2 * _readEvery
+        Volatile.Read(ref _isFollowing) && _view is { Edge: not null } view && _reads.SinceSuccess < 2 * _readEvery
             ? new(view, null)
             : await ReadAsync().WaitAsync(ct);
 

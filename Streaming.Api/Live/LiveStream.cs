@@ -42,7 +42,6 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
         reading.Time
     );
     private volatile LiveView? _view;
-    private long _asOf;
 
     public string Id => id;
 
@@ -56,33 +55,33 @@ internal sealed partial class LiveStream(string id, LiveReading reading, Action<
 
     public PollRate PollRate { get; } = new(reading.Live.Value.PopularPollsPerSecond, reading.Time);
 
+    private LiveView? Trusted => _reads.SinceSuccess < Caching.UncheckedFor ? _view : null;
+
     /// <summary>Reads the stream's current state.</summary>
     public Task<Answer<LiveView>> ReadAsync() => _reads.RunAsync(LoadAsync, NotRead);
 
-    /// <summary>Returns a view for a segment. While the database is unavailable, this is the last one.</summary>
+    /// <summary>Returns a view for a segment. While the database is unavailable, this is the last one, if it is recent.</summary>
     public async ValueTask<Answer<LiveView>> ForSegmentAsync(CancellationToken ct)
     {
-        if (_view is { NotReady: null } fresh && _reads.Age < _freshFor)
+        if (Trusted is { NotReady: null } fresh && _reads.Age < _freshFor)
         {
             return new(fresh, null);
         }
 
         var answer = await ReadAsync().WaitAsync(ct);
-        return answer.Value is null && _view is { NotReady: null } last ? new(last, null) : answer;
+        return answer.Value is null && Trusted is { NotReady: null } last ? new(last, null) : answer;
     }
 
     private async Task<Answer<LiveView>> LoadAsync(CancellationToken ct)
     {
-        var began = reading.Time.GetTimestamp();
         var view = await RefreshAsync(ct);
-        _asOf = began;
         return new(view, view is null ? Problems.UnknownVideo.ToResult() : null);
     }
 
     private Answer<LiveView> NotRead(Exception exception)
     {
         reading.Metrics.ReadFailed();
-        if (_view is { } last && reading.Time.GetElapsedTime(_asOf) <= _staleFor)
+        if (_view is { } last && _reads.SinceSuccess <= _staleFor)
         {
             return new(last, null);
         }

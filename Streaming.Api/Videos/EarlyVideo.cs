@@ -37,7 +37,7 @@ internal sealed partial class EarlyVideo(
 
     /// <summary>Reads what was published since the last read.</summary>
     /// <returns>The video's state, or <see langword="null"/> if there is no such video or the database is unavailable. Then the last
-    /// view is still right, because nothing can be added.</returns>
+    /// view is kept for <see cref="Caching.UncheckedFor"/>.</returns>
     public Task<VideoState?> ReadAsync() => _reads.RunAsync(LoadAsync, NotRead);
 
     private async Task<VideoState?> LoadAsync(CancellationToken ct)
@@ -62,6 +62,11 @@ internal sealed partial class EarlyVideo(
     private VideoState? NotRead(Exception exception)
     {
         Log.NotRead(logger, id, exception.Message);
+        if (_reads.SinceSuccess >= Caching.UncheckedFor)
+        {
+            (_known, _seekable) = (null, null);
+        }
+
         return null;
     }
 

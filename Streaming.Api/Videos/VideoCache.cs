@@ -67,7 +67,8 @@ public sealed partial class VideoCache(
         if (_slots.TryGetValue(videoId, out var slot) && slot.Video is { } video)
         {
             slot.LastUsed = now;
-            return new(new Answer<ServedVideo>(video, null, video.From.Resource));
+            var mayBeHidden = slot.ChangedAt > slot.ConfirmedAt && time.GetElapsedTime(slot.ConfirmedAt, now) >= Caching.UncheckedFor;
+            return new(mayBeHidden ? Unavailable(video.From.Resource) : new(video, null, video.From.Resource));
         }
 
         if (_refusals.TryGetValue(videoId, out var refusal) && now < refusal.Until)
@@ -90,12 +91,17 @@ public sealed partial class VideoCache(
 
         if (slot.Video is not null)
         {
+            slot.ChangedAt = time.GetTimestamp();
             return true;
         }
 
         _slots.TryRemove(new(videoId, slot));
         return false;
     }
+
+    /// <summary>Records that a comparison with the database has found no change.</summary>
+    /// <param name="began">The timestamp of its start.</param>
+    public void Confirm(Guid videoId, long began) => _slots.GetValueOrDefault(videoId)?.ConfirmedAt = began;
 
     /// <summary>Removes a deleted video and its segments.</summary>
     public void Delete(Guid videoId)
@@ -142,12 +148,15 @@ public sealed partial class VideoCache(
             );
             if (!await comparisons.RunAsync(within => CatchUpAsync(videoId, within), static _ => false).WaitAsync(ct))
             {
-                return new(null, Problems.Unavailable.ToResult(retryAfterSeconds: UnavailableRetrySeconds), known.Resource);
+                return Unavailable(known.Resource);
             }
         }
 
         return await FindAsync(videoId, ct);
     }
+
+    private static Answer<ServedVideo> Unavailable(AccessResource? resource = null) =>
+        new(null, Problems.Unavailable.ToResult(retryAfterSeconds: UnavailableRetrySeconds), resource);
 
     private async Task<bool> CatchUpAsync(Guid videoId, CancellationToken ct)
     {
@@ -167,6 +176,7 @@ public sealed partial class VideoCache(
         using var activity = StreamingMetrics.Source.StartActivity("video load");
         activity?.SetTag("video.id", videoId);
         metrics.VideoLoaded();
+        slot.ConfirmedAt = time.GetTimestamp();
         try
         {
             using CancellationTokenSource within = new(_loadWithin, time);
@@ -190,7 +200,7 @@ public sealed partial class VideoCache(
         catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
         {
             Log.DatabaseAway(logger, videoId, exception.Message);
-            return new(null, Problems.Unavailable.ToResult(retryAfterSeconds: UnavailableRetrySeconds));
+            return Unavailable();
         }
         finally
         {
@@ -262,6 +272,8 @@ public sealed partial class VideoCache(
         public volatile ServedVideo? Video;
 
         public long LastUsed;
+        public long ChangedAt;
+        public long ConfirmedAt;
         public SharedRead<bool>? Comparisons;
 
         public Task<Answer<ServedVideo>> LoadOnce(VideoCache cache, Guid videoId)

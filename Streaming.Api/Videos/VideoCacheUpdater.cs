@@ -8,13 +8,14 @@ namespace Streaming.Api.Videos;
 /// <summary>
 /// Keeps the caches up to date. Events apply a deletion within milliseconds. To make up for lost ones, all READY videos are compared with
 /// the database: after each reconnect to the broker, and every few seconds even without it. If the database is unavailable too, cached
-/// videos are still served.
+/// videos are still served, unless an event has reported a change.
 /// </summary>
 public sealed partial class VideoCacheUpdater(
     VideoCache cache,
     EarlyVideos early,
     VideoStore store,
     IOptions<StreamingOptions> options,
+    TimeProvider time,
     ILogger<VideoCacheUpdater> logger
 ) : BackgroundService, IVideoEventsHandler
 {
@@ -83,6 +84,7 @@ public sealed partial class VideoCacheUpdater(
 
     private async Task CompareAsync(CancellationToken ct)
     {
+        var began = time.GetTimestamp();
         var served = cache.Served;
         if (served.Count == 0)
         {
@@ -109,6 +111,10 @@ public sealed partial class VideoCacheUpdater(
             else if (current != from)
             {
                 await cache.RefreshAsync(videoId, ct);
+            }
+            else
+            {
+                cache.Confirm(videoId, began);
             }
         }
     }

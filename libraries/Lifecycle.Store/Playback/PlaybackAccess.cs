@@ -8,7 +8,7 @@ namespace Lifecycle.Store.Playback;
 /// <summary>
 /// Verifies what a request shows in its address. The owner's public keys are read at most every five seconds, so segments need no query
 /// and revoked keys are refused soon. A token with an unknown key waits for the next read, so that a new key works immediately. While the
-/// database is unavailable, the last keys count, because cached videos still play.
+/// database is unavailable, the last keys count for a while, so that playback outlasts a restart.
 /// </summary>
 public sealed partial class PlaybackAccess(SigningKeyStore store, GrantedRoles roles, TimeProvider time, ILogger<PlaybackAccess> logger)
 {
@@ -48,7 +48,7 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, GrantedRoles r
     }
 
     /// <summary>Adds the grant of the token in the request's query, if that is valid for this media and request.</summary>
-    /// <exception cref="TimeoutException">The token's key is unknown, and the database is unavailable.</exception>
+    /// <exception cref="TimeoutException">The database is unavailable, and the token was not checked recently.</exception>
     public async ValueTask<Principal> WithTokenAsync(Principal caller, AccessResource media, HttpRequest request, CancellationToken ct) =>
         (string?)request.Query["token"] is { } token
         && media.OwnerId is { } ownerId
@@ -83,20 +83,23 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, GrantedRoles r
     }
 
     /// <summary>Access was checked when the token was issued, so the posters of a page that was just loaded need no query.</summary>
-    private CachedRead<bool> HoldingSince(double? issuedAt) =>
-        new(time)
+    private CachedRead<bool> HoldingSince(double? issuedAt)
+    {
+        CachedRead<bool> holds = new(time);
+        if (time.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0 - issuedAt is { } age && age >= 0 && age < _holdsFor.TotalSeconds)
         {
-            Last =
-                time.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0 - issuedAt is { } age && age >= 0 && age < _holdsFor.TotalSeconds
-                    ? new(true, time.GetTimestamp() - (long)(age * time.TimestampFrequency))
-                    : null,
-        };
+            var checkedAt = time.GetTimestamp() - (long)(age * time.TimestampFrequency);
+            holds.Last = new(true, checkedAt, checkedAt);
+        }
+
+        return holds;
+    }
 
     private ValueTask<bool> HoldsAsync(VerifiedToken token, CancellationToken ct) =>
         token.Holds switch
         {
             null => new(true),
-            { Last: { } last } when time.GetElapsedTime(last.At) < _holdsFor => new(last.Value),
+            { Recent: { } last } when time.GetElapsedTime(last.At) < _holdsFor => new(last.Value),
             // The read of the owner's keys has logged an outage.
             var stale => new(stale.RefreshAsync(within => roles.StillHoldsAsync(token.Claims, within), TimeSpan.Zero, _ => { }, ct)),
         };
@@ -109,7 +112,7 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, GrantedRoles r
             owner = _owners.GetOrAdd(ownerId, static (_, time) => new(time), time);
         }
 
-        return owner.Last is { } last && last.Value.ContainsKey(keyId) && time.GetElapsedTime(last.At) < _freshFor
+        return owner.Recent is { } last && last.Value.ContainsKey(keyId) && time.GetElapsedTime(last.At) < _freshFor
             ? new(last.Value)
             : new(ReadKeysAsync(owner, ownerId, keyId, ct));
     }
@@ -129,7 +132,7 @@ public sealed partial class PlaybackAccess(SigningKeyStore store, GrantedRoles r
         );
 
         // The key can be newer than those that were kept: each share link has its own. A refusal would end its viewer's playback.
-        var (keys, _, areKept) = owner.Last!;
+        var (keys, _, _, areKept) = owner.Last!;
         return areKept && !keys.ContainsKey(keyId) ? throw new TimeoutException("A playback token's key could not be read.") : keys;
     }
 

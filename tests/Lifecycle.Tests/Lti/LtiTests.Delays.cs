@@ -73,15 +73,8 @@ public sealed partial class LtiTests
         );
         foreach (var (hours, expected) in new[] { (0, "200"), (5, "200"), (7, "503 unavailable") })
         {
-            (time.Hours, _lms.RefusesKeys) = (hours, hours > 0);
+            (time.Skipped, _lms.RefusesKeys) = (TimeSpan.FromHours(hours), hours > 0);
             await host.Http.ExpectAsync("POST auth/lti/launch", await SignAsync(_lms.ClaimsOf("pupil", "a")), expected);
         }
-    }
-
-    private sealed class SkippingTime : TimeProvider
-    {
-        public int Hours { get; set; }
-
-        public override long GetTimestamp() => base.GetTimestamp() + (Hours * 3600 * TimestampFrequency);
     }
 }

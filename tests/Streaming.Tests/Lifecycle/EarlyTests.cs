@@ -155,6 +155,33 @@ public sealed class EarlyTests(Stack stack) : IClassFixture<Stack>
         }
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("?seekable=1")]
+    public async Task Without_the_database_a_video_that_may_have_become_private_is_503(string query)
+    {
+        var (id, job, version) = await BeginAsync();
+        await stack.Library.PlanAsync(job, version.Catalogue);
+        await stack.Library.PublishEarlyAsync(job, version.Catalogue, "360p", 0, 1);
+        await stack.Library.PublishEarlyAsync(job, version.Catalogue, "audio", 0, 1);
+        await stack.Library.EventsAreSentAsync();
+        var replica = await stack.StartReplicaAsync();
+        var segment = $"/stream/{id}/segment/v1-360p-00000.m4s{query}";
+        Assert.Equal(HttpStatusCode.OK, await replica.StatusAsync(segment));
+        stack.Database.Cut();
+        try
+        {
+            replica.Time.Skipped = TimeSpan.FromSeconds(25);
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, await replica.StatusAsync(segment));
+        }
+        finally
+        {
+            stack.Database.Mend();
+        }
+
+        await Poll.UntilAsync(() => replica.StatusAsync(segment), status => status == HttpStatusCode.OK, Timely.Within(10), segment);
+    }
+
     [Fact]
     [Trait("Category", "Long")]
     public async Task While_the_database_does_not_answer_what_is_known_plays_on_before_the_gateway_gives_up()

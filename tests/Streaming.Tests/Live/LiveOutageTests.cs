@@ -7,6 +7,30 @@ namespace Streaming.Tests.Live;
 public sealed class LiveOutageTests(LiveStack stack) : IClassFixture<LiveStack>
 {
     [Fact]
+    public async Task Without_the_database_the_segments_of_a_stream_that_may_have_become_private_are_503()
+    {
+        var broadcast = await stack.BeginAsync();
+        await broadcast.ConnectWithAsync(new Encoded("480p", [1]));
+        await broadcast.AddAsync([new Encoded("480p", [2])]);
+        var replica = await stack.StartReplicaAsync();
+        var segment = $"{broadcast.Path}/segment/v1-480p-00000.m4s";
+        Assert.Equal(HttpStatusCode.OK, await replica.StatusAsync(segment));
+        stack.Database.Cut();
+        try
+        {
+            replica.Time.Skipped = TimeSpan.FromSeconds(25);
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, await replica.StatusAsync(segment));
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, await replica.StatusAsync(segment)); // a failed read is not a fresh one
+        }
+        finally
+        {
+            stack.Database.Mend();
+        }
+
+        await Poll.UntilAsync(() => replica.StatusAsync(segment), status => status == HttpStatusCode.OK, Timely.Within(10), segment);
+    }
+
+    [Fact]
     [Trait("Category", "Thorough")]
     public async Task Without_the_database_the_last_playlist_is_shown_for_six_seconds_and_segments_for_longer()
     {

@@ -280,14 +280,27 @@ public sealed class Library : IAsyncDisposable
     /// <summary>Adds an account with a signing key.</summary>
     public async Task<(Guid OwnerId, SigningPair Key)> AddOwnerAsync()
     {
-        var ownerId = Guid.CreateVersion7();
-        await ExecuteAsync(
-            "insert into users (id, email, password_hash, role) values ($1, $2, '', 'user')",
-            ownerId,
-            $"{ownerId}@example.com"
-        );
+        var ownerId = await AddAccountAsync();
         return (ownerId, await AddKeyAsync(ownerId));
     }
+
+    public async Task<Guid> AddAccountAsync()
+    {
+        var id = Guid.CreateVersion7();
+        await ExecuteAsync("insert into users (id, email, password_hash, role) values ($1, $2, '', 'user')", id, $"{id}@example.com");
+        return id;
+    }
+
+    public Task SuspendAsync(Guid accountId) => ExecuteAsync("update users set disabled_at = now() where id = $1", accountId);
+
+    /// <summary>A replica that starts after this gets no event that would drop a video from its cache.</summary>
+    public Task EventsAreSentAsync() =>
+        Poll.UntilAsync(
+            () => _database.Source.ScalarAsync<long>("select count(*) from outbox", [], Ct),
+            rows => rows == 0,
+            TimeSpan.FromSeconds(30),
+            "an empty outbox"
+        );
 
     public async Task<SigningPair> AddKeyAsync(Guid ownerId)
     {

@@ -108,19 +108,24 @@ public sealed class Replica : IAsyncDisposable
     /// <summary>The replica's own meters, separate from those of other replicas.</summary>
     public IMeterFactory Meters => _app.Services.GetRequiredService<IMeterFactory>();
 
+    public SkippingTime Time => (SkippingTime)_app.Services.GetRequiredService<TimeProvider>();
+
     /// <param name="settings">Further settings, such as <c>Streaming:Videos=2</c>.</param>
     public static async Task<Replica> StartAsync(string database, string broker, string storage, IEnumerable<string> settings)
     {
-        var app = Api.StreamingApi.Build([
-            "--environment=Development",
-            "--urls=http://127.0.0.1:0",
-            $"--ConnectionStrings:videodb={database}",
-            $"--ConnectionStrings:messaging={broker}",
-            $"--ConnectionStrings:storage={storage}",
-            "--Logging:LogLevel:Default=Error",
-            "--Streaming:PlaylistReadSeconds=20", // a busy machine must not look like a database that does not answer
-            .. settings.Select(setting => "--" + setting),
-        ]);
+        var app = Api.StreamingApi.Build(
+            [
+                "--environment=Development",
+                "--urls=http://127.0.0.1:0",
+                $"--ConnectionStrings:videodb={database}",
+                $"--ConnectionStrings:messaging={broker}",
+                $"--ConnectionStrings:storage={storage}",
+                "--Logging:LogLevel:Default=Error",
+                "--Streaming:PlaylistReadSeconds=20", // a busy machine must not look like a database that does not answer
+                .. settings.Select(setting => "--" + setting),
+            ],
+            new SkippingTime()
+        );
         await app.StartAsync();
         return new(app);
     }
