@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 using VideoPlatform.ServiceDefaults;
 
 namespace Live.Ingest.MediaMtx;
@@ -81,7 +80,7 @@ internal sealed partial class MediaMtxPublishers(
             _isAvailable = true;
             return paths;
         }
-        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException or JsonException)
+        catch (Exception exception) when (exception.IsFailedCall())
         {
             if (!ct.IsCancellationRequested && Interlocked.Exchange(ref _isAvailable, false))
             {

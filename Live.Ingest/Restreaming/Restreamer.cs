@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Lifecycle.Contracts.Live;
 using VideoPlatform.ServiceDefaults;
 
@@ -34,7 +33,7 @@ internal sealed partial class Restreamer(
             _isAvailable = true;
             return orders;
         }
-        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException or JsonException)
+        catch (Exception exception) when (exception.IsFailedCall())
         {
             if (!ct.IsCancellationRequested && Interlocked.Exchange(ref _isAvailable, false))
             {

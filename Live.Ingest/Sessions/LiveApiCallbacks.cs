@@ -51,7 +51,7 @@ internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, 
             claim.Ticket ??= response.Headers.TryGetValues(PushTicket.Header, out var ticket) ? PushTicket.Parse(ticket.First()) : null;
             return response.StatusCode;
         }
-        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)
+        catch (Exception exception) when (exception.IsFailedCall())
         {
             ct.ThrowIfCancellationRequested();
             Log.Unavailable(logger, route, exception.Message);

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Lifecycle.Contracts.Live;
 using VideoPlatform.ServiceDefaults;
 
@@ -49,6 +48,11 @@ internal sealed partial class PushSender(IOptions<IngestOptions> options, TimePr
                 var pause = Task.Delay(_interval, time, ct);
                 await await Task.WhenAny(pause, isFinished ? pause : sending);
             }
+        }
+        catch (Exception exception) when (!ct.IsCancellationRequested) // nothing awaits this task before the ingest stops
+        {
+            Log.Failed(logger, push.Ticket.Id, push.ReasonOf(exception));
+            throw;
         }
         finally
         {
@@ -102,8 +106,7 @@ internal sealed partial class PushSender(IOptions<IngestOptions> options, TimePr
 
             return null;
         }
-        catch (Exception exception)
-            when (exception is HttpRequestException or OperationCanceledException || SpoolPiece.IsDiskFault(exception))
+        catch (Exception exception) when (exception.IsFailedCall() || SpoolPiece.IsDiskFault(exception))
         {
             ct.ThrowIfCancellationRequested();
             return skipsUnreadable && SpoolPiece.IsDiskFault(exception) ? null : push.ReasonOf(exception);
@@ -126,7 +129,7 @@ internal sealed partial class PushSender(IOptions<IngestOptions> options, TimePr
             using var response = await PostAsync(push, "report", report, within.Token);
             return await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync(PushJson.Default.PushVerdict, within.Token);
         }
-        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException or JsonException)
+        catch (Exception exception) when (exception.IsFailedCall())
         {
             ct.ThrowIfCancellationRequested();
             return null;
@@ -143,6 +146,9 @@ internal sealed partial class PushSender(IOptions<IngestOptions> options, TimePr
     {
         [LoggerMessage(LogLevel.Warning, "Push {PushId}: {Pieces} pieces are deleted, because their stream was removed or is closed")]
         public static partial void Discarded(ILogger logger, Guid pushId, int pieces);
+
+        [LoggerMessage(LogLevel.Error, "Push {PushId}: sending has failed, and continues only when the ingest restarts: {Reason}")]
+        public static partial void Failed(ILogger logger, Guid pushId, string reason);
 
         [LoggerMessage("Push {PushId}: a piece could not be stored, and stays in the spool for a retry: {Reason}")]
         public static partial void Waiting(ILogger logger, LogLevel level, Guid pushId, string reason);

@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text.Json;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
@@ -126,7 +127,7 @@ internal sealed class StartReport(
                     Console.WriteLine($"\n  Warning from {name}: {reason} Its log in the dashboard has the details.");
                 }
             }
-            catch (Exception exception) when (exception is HttpRequestException or TaskCanceledException)
+            catch (Exception exception) when (exception is HttpRequestException or SocketException or TaskCanceledException)
             {
                 // It has ended meanwhile, which RestartOnExit reports.
             }

@@ -1,4 +1,5 @@
 using System.Buffers.Text;
+using System.Net.Sockets;
 using Lifecycle.Store.Accounts;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Protocols;
@@ -78,7 +79,12 @@ internal sealed partial class IdTokenVerifier : IDisposable
             return (null, Problems.InvalidIdentity.ToResult($"The ID token was refused: {exception.Message}."));
         }
         catch (Exception exception)
-            when (exception is InvalidOperationException or HttpRequestException or JsonException or TaskCanceledException
+            when (exception
+                    is InvalidOperationException
+                        or HttpRequestException
+                        or SocketException
+                        or JsonException
+                        or TaskCanceledException
                 && !ct.IsCancellationRequested
             )
         {
