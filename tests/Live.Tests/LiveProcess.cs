@@ -15,7 +15,7 @@ internal sealed class LiveProcess : IAsyncDisposable
             Path.Combine(AppContext.BaseDirectory, "Live.Api.dll"),
             LiveHost.Arguments(store, ("urls", address), ("FaultPoints:Directory", faults), ("Logging:LogLevel:Default", "Trace"))
         );
-        Http = new() { BaseAddress = new(address), Timeout = TimeSpan.FromSeconds(60) };
+        Http = new(FailedConnections.Of(new())) { BaseAddress = new(address), Timeout = TimeSpan.FromSeconds(60) };
     }
 
     public HttpClient Http { get; }

@@ -71,6 +71,7 @@ public sealed class AppHostRun : IAsyncDisposable
             (options, _) => options.DisableDashboard = !withDashboard,
             ct
         );
+        builder.Services.ConfigureHttpClientDefaults(http => http.AddHttpMessageHandler(() => new FailedConnections()));
         change(builder);
         run.Running =
         [

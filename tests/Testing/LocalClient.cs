@@ -12,22 +12,6 @@ public static class LocalClient
         SocketsHttpHandler sockets = new() { ConnectTimeout = TimeSpan.FromSeconds(15) };
         sockets.SslOptions.RemoteCertificateValidationCallback = (stream, _, _, _) =>
             new UriBuilder("https", ((SslStream)stream).TargetHostName).Uri.IsLoopback;
-        return new(new UnansweredConnections(sockets)) { BaseAddress = address };
-    }
-
-    /// <summary>Reports a connection that is never accepted like a refused one. Both occur while the gateway is replaced.</summary>
-    private sealed class UnansweredConnections(HttpMessageHandler inner) : DelegatingHandler(inner)
-    {
-        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
-        {
-            try
-            {
-                return await base.SendAsync(request, cancellationToken);
-            }
-            catch (OperationCanceledException late) when (late.InnerException is TimeoutException)
-            {
-                throw new HttpRequestException(HttpRequestError.ConnectionError, late.InnerException.Message, late);
-            }
-        }
+        return new(FailedConnections.Of(sockets)) { BaseAddress = address };
     }
 }

@@ -11,7 +11,7 @@ public sealed class SessionClient : IDisposable
     public SessionClient(Uri host, string apiKey, Guid userId)
     {
         (ApiKey, UserId) = (apiKey, userId);
-        Http = new() { BaseAddress = host, Timeout = TimeSpan.FromSeconds(60) };
+        Http = new(FailedConnections.Of(new())) { BaseAddress = host, Timeout = TimeSpan.FromSeconds(60) };
         Http.DefaultRequestHeaders.Add("X-API-Key", apiKey);
     }
 

@@ -12,7 +12,7 @@ internal sealed class ReplacedServices(PreviousVersion previous, string state, I
 {
     private static readonly TimeSpan _readyWithin = TimeSpan.FromMinutes(2);
 
-    private readonly HttpClient _http = new();
+    private readonly HttpClient _http = new(FailedConnections.Of(new()));
 
     /// <summary>Restarts services together as this build's programs, and waits until they are ready.</summary>
     public Task UpgradeAsync(params (string Project, string Resource)[] services) =>

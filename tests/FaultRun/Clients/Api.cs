@@ -1,5 +1,6 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
 
@@ -73,7 +74,7 @@ internal sealed class Api(Uri gateway, History history, double timeoutSeconds) :
 
             history.Add(new Retried(name, reply.Status.ToString()));
         }
-        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException or IOException)
+        catch (Exception exception) when (exception is HttpRequestException or SocketException or OperationCanceledException or IOException)
         {
             history.Add(new Retried(name, exception.GetType().Name));
         }

@@ -114,7 +114,7 @@ public sealed class CrashTests(Servers servers)
     {
         private static readonly TimeSpan _within = TimeSpan.FromSeconds(60);
 
-        public HttpClient Http { get; } = new() { BaseAddress = new(address), Timeout = _within };
+        public HttpClient Http { get; } = new(FailedConnections.Of(new())) { BaseAddress = new(address), Timeout = _within };
 
         public static async Task<ServiceProcess> StartAsync(
             string database,

@@ -27,7 +27,7 @@ internal sealed class MetadataHost : IAsyncDisposable
     private MetadataHost(WebApplication app, string database)
     {
         (_app, Database) = (app, database);
-        Http = new() { BaseAddress = new(app.Urls.Single()), Timeout = TimeSpan.FromSeconds(60) };
+        Http = new(FailedConnections.Of(new())) { BaseAddress = new(app.Urls.Single()), Timeout = TimeSpan.FromSeconds(60) };
         Source = NpgsqlDataSource.Create(database);
     }
 

@@ -14,7 +14,7 @@ public sealed class KillTests : IDisposable
     private static readonly int _minStored = 50 * _kills;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("storage-kill-").FullName;
-    private readonly HttpClient _client = new(new SocketsHttpHandler { UseProxy = false, ConnectTimeout = TimeSpan.FromSeconds(2) })
+    private readonly HttpClient _client = new(FailedConnections.Of(new() { UseProxy = false, ConnectTimeout = TimeSpan.FromSeconds(2) }))
     {
         Timeout = TimeSpan.FromSeconds(20),
     };
