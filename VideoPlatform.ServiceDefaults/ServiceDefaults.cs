@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Microsoft.AspNetCore.Diagnostics.HealthChecks;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -78,6 +79,8 @@ public static class ServiceDefaults
     private static HttpRetryStrategyOptions RetryReads()
     {
         HttpRetryStrategyOptions retry = new() { MaxRetryAttempts = 2, Delay = TimeSpan.FromMilliseconds(200) };
+        var isTransient = retry.ShouldHandle; // misses a reset right after the connect
+        retry.ShouldHandle = attempt => attempt.Outcome.Exception is SocketException ? ValueTask.FromResult(true) : isTransient(attempt);
         retry.DisableForUnsafeHttpMethods();
         return retry;
     }

@@ -12,6 +12,7 @@ internal sealed class DyingServer : IDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly ActivityListener _connects;
+    private int _resets;
 
     public DyingServer()
     {
@@ -28,6 +29,8 @@ internal sealed class DyingServer : IDisposable
 
     public int Port { get; }
 
+    public int Resets => _resets;
+
     public void Dispose()
     {
         _connects.Dispose();
@@ -39,6 +42,7 @@ internal sealed class DyingServer : IDisposable
         if (connect.Status != ActivityStatusCode.Error && Port.Equals(connect.GetTagItem("network.peer.port")))
         {
             _listener.AcceptSocket().Close(timeout: 0);
+            Interlocked.Increment(ref _resets);
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Live.Ingest.MediaMtx;
 using Live.Ingest.Restreaming;
 using Live.Ingest.Sessions;
@@ -18,13 +19,30 @@ public sealed class DyingServerTests : IAsyncLifetime
     private IServiceProvider Services => _ingest.Server.Services;
 
     public async ValueTask InitializeAsync() =>
-        _ingest = await IngestHost.StartAsync($"LiveApi=127.0.0.1:{_server.Port}", $"--{SpoolOptions.Section}:Path={_spool.FullName}");
+        _ingest = await IngestHost.StartAsync(
+            $"LiveApi=127.0.0.1:{_server.Port}",
+            "CallbackTimeoutSeconds=60",
+            $"--{SpoolOptions.Section}:Path={_spool.FullName}"
+        );
 
     public async ValueTask DisposeAsync()
     {
         await _ingest.DisposeAsync();
         _server.Dispose();
         _spool.Delete(recursive: true);
+    }
+
+    [Theory]
+    [InlineData("GET", 3)]
+    [InlineData("POST", 1)]
+    public async Task A_service_s_default_client_retries_only_reads(string method, int attempts)
+    {
+        using var http = Services.GetRequiredService<IHttpClientFactory>().CreateClient();
+        using HttpRequestMessage request = new(new(method), $"http://127.0.0.1:{_server.Port}/");
+
+        await Assert.ThrowsAsync<SocketException>(() => http.SendAsync(request, Ct));
+
+        Assert.Equal(attempts, _server.Resets);
     }
 
     [Fact]

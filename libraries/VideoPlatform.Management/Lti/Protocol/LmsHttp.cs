@@ -50,7 +50,12 @@ internal sealed class LmsHttp(WebhookTargets targets) : IDisposable
         catch (Exception exception)
             when (exception is HttpRequestException or SocketException or TaskCanceledException && !ct.IsCancellationRequested)
         {
-            var cause = (exception as HttpRequestException)?.HttpRequestError.ToString() ?? "timeout";
+            var cause = exception switch
+            {
+                HttpRequestException failed => failed.HttpRequestError.ToString(),
+                SocketException => nameof(HttpRequestError.ConnectionError),
+                _ => "timeout",
+            };
             throw new LtiException(
                 exception.GetBaseException() is RefusedTargetException
                     ? "The learning platform's address is not public. Add its host to webhooks:allowedHosts."
