@@ -19,6 +19,7 @@ internal sealed partial class IngestAuthorization(
     Orchestrator orchestrator,
     LifecycleDatabase database,
     IOptions<StreamOptions> options,
+    TimeProvider time,
     ILogger<IngestAuthorization> logger
 )
 {
@@ -30,6 +31,7 @@ internal sealed partial class IngestAuthorization(
     /// </summary>
     public async Task<bool> MayPublishAsync(HttpRequest request, CancellationToken ct)
     {
+        var began = time.GetTimestamp();
         if (await IngestCall.ReadAsync(request, "publish", keys.WasIssued, ct) is not { } call)
         {
             Log.WrongKey(logger);
@@ -46,7 +48,7 @@ internal sealed partial class IngestAuthorization(
         }
 
         call = call with { StreamId = streamId, WantsBacklog = call.WantsBacklog || state == LiveSessionState.Waiting };
-        var end = await wait.WaitAsync(call, isSpooled, ct);
+        var end = await wait.WaitAsync(call, isSpooled, began, ct);
         if (end == PublisherWaitEnd.PublishedElsewhere)
         {
             Log.PublishedElsewhere(logger, streamId);

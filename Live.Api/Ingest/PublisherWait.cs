@@ -22,9 +22,9 @@ internal sealed class PublisherWait(IngestPresence presence, TimeProvider time) 
     /// <summary>However many broadcasters wait, they leave most database connections to the API.</summary>
     private readonly SemaphoreSlim _polling = new(2);
 
-    public async Task<PublisherWaitEnd> WaitAsync(IngestCall call, bool isSpooled, CancellationToken ct)
+    /// <param name="began">When the callback arrived. The ingest's timeout also covers the work before this wait.</param>
+    public async Task<PublisherWaitEnd> WaitAsync(IngestCall call, bool isSpooled, long began, CancellationToken ct)
     {
-        var began = time.GetTimestamp();
         if (!await UntilAsync(() => presence.TryAddPublisherAsync(call.StreamId, call.Ingest, isSpooled, ct), began, ct))
         {
             return PublisherWaitEnd.PublishedElsewhere;

@@ -3,6 +3,7 @@ using Live.Api.Ingest;
 using Live.Tests.Rtmp;
 using Microsoft.Extensions.Options;
 using VideoPlatform.Accounts;
+using VideoPlatform.Data;
 
 namespace Live.Tests;
 
@@ -84,6 +85,22 @@ public sealed class IngestCallbackTests(LiveFixture live) : IClassFixture<LiveFi
     {
         var id = await AwaitedAsync();
         Assert.Equal(204, await AskAsync("publish", id, await live.Host.KeyAsync(id)).WaitAsync(_letInWithin, Ct));
+    }
+
+    [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task A_slow_database_shortens_the_wait_for_a_worker()
+    {
+        var id = await AwaitedAsync();
+        var key = await live.Host.KeyAsync(id);
+        await using var slow = await live.Store.Database.BeginAsync(Ct);
+        await StreamTransitions.LockAsync(slow, id, Ct);
+
+        var publish = AskAsync("publish", id, key);
+        await slow.Connection.ExecuteAsync("select pg_sleep(8)", [], Ct);
+        await slow.CommitAsync(Ct);
+
+        Assert.Equal(204, await publish.WaitAsync(Timely.Within(3), Ct)); // less than the whole wait of 10 s
     }
 
     [Fact]
