@@ -54,7 +54,7 @@ function prepare(player) {
   moments(player, video);
   next(player, video);
   codecs(player, video);
-  quality(player, video);
+  quality(player, video, reload);
   menus(player);
   focus(player, video);
   sliders(player, video);

@@ -8,6 +8,9 @@ const isWebKitGtk = isWebKit && navigator.userAgent.includes('Linux');
 /** The first event after which a video can seek. WebKitGTK hangs if it is asked to while it decodes the first frame. */
 export const canSeek = isWebKitGtk ? 'loadeddata' : 'loadedmetadata';
 
+/** Whether the buffer ahead can be replaced with another quality. In a paused WebKitGTK, that can fail or hang the page. */
+export const canSwitch = (video: HTMLVideoElement): boolean => !(isWebKitGtk && video.paused && !video.ended && video.buffered.length > 0);
+
 export function webkit(video: HTMLVideoElement): void {
   if (isWebKitGtk) {
     keepSilent(video);
