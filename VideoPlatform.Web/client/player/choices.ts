@@ -1,4 +1,6 @@
 // Remembers the viewer's captions and speed for the next video. media-chrome does the same for the volume.
+import type Hls from 'hls.js';
+import type { Events } from 'hls.js';
 import { captionsOf, inLanguage, shownIn } from '../captions/shown.ts';
 import { keep, keptAt } from '../kept.js';
 
@@ -44,6 +46,14 @@ export function captions(player: HTMLElement, video: HTMLVideoElement): void {
   video.textTracks.addEventListener('addtrack', restore);
   video.addEventListener('loadedmetadata', restore);
   video.textTracks.addEventListener('change', () => player.dispatchEvent(new Event('captionschange', { bubbles: true })));
+
+  // After a reset, hls.js would load cues before `restore`. WebKit would lose them, because it disables and empties a new track.
+  video.addEventListener('hls', event => {
+    const api = (event as CustomEvent<Hls>).detail;
+    api.on('hlsMediaDetached' as Events.MEDIA_DETACHED, () => {
+      if (choice.isOn) api.subtitleTrack = -1;
+    });
+  });
 }
 
 export function speed(player: HTMLElement, video: HTMLVideoElement): void {

@@ -36,6 +36,27 @@ public sealed class ControlTests(Platform platform)
         await watcher.UntilAsync("captions().language === 'de'");
     }
 
+    /// <summary>A decoding error causes a reset. WebKit loses cues that load early, but only on a busy machine.</summary>
+    [Theory]
+    [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
+    public async Task Captions_outlast_a_reset_of_the_media(Engine engine)
+    {
+        const string HasCue = "captions().cues[0].text === 'Good morning'";
+        using var owner = await Account.NewAsync(platform);
+        var video = await Lectures.UploadAsync(platform, owner);
+        await using var watcher = await Watcher.OpenAsync(engine);
+        await watcher.GoAsync(platform, $"/watch/{video}?t=2");
+        await watcher.UntilAsync("video.currentTime === 2 && !video.seeking");
+        await watcher.ChooseAsync("media-captions-menu", "English");
+        await watcher.UntilAsync(HasCue);
+        watcher.Run("video.api.on('hlsMediaAttached', () => (window.loadsEarly = video.api.subtitleTrack >= 0));");
+
+        watcher.Run("video.api.recoverMediaError();");
+
+        await watcher.UntilAsync($"video.currentTime > 1 && !video.seeking && {HasCue}");
+        Assert.False(watcher.Evaluate<bool>("window.loadsEarly"));
+    }
+
     /// <summary>No script can see where a browser draws a cue, so this looks for it in a screenshot.</summary>
     [Theory]
     [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
