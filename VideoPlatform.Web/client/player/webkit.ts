@@ -16,6 +16,7 @@ export function webkit(video: HTMLVideoElement): void {
     keepSilent(video);
     keepPausedOrPlaying(video);
     seekAfterFirstFrame(video);
+    keepBufferWhilePaused(video);
   }
   if (isWebKit && self.origin === 'null') attachInSandbox(video);
 }
@@ -91,6 +92,17 @@ function seekAfterFirstFrame(video: HTMLVideoElement): void {
         wanted = undefined;
       };
       media.addEventListener('loadeddata', release, { once: true });
+    });
+  });
+}
+
+/** Unless `canSwitch`, another quality applies only to the segments that are not loaded yet. */
+function keepBufferWhilePaused(video: HTMLVideoElement): void {
+  video.addEventListener('hls', event => {
+    const api = (event as CustomEvent<Hls>).detail;
+    Object.defineProperty(api, 'nextLevel', {
+      get: () => Reflect.get(Object.getPrototypeOf(api), 'nextLevel', api),
+      set: (level: number) => Reflect.set(Object.getPrototypeOf(api), canSwitch(video) ? 'nextLevel' : 'loadLevel', level, api),
     });
   });
 }

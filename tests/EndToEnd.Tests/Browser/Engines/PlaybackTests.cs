@@ -218,6 +218,26 @@ public sealed class PlaybackTests(Platform platform)
         Assert.InRange(watcher.Evaluate<double>("window.skipped"), 0, 1);
     }
 
+    [Fact]
+    [Trait("Category", "Browser")]
+    public async Task WebKit_keeps_the_buffer_of_a_paused_broadcast_when_its_quality_changes()
+    {
+        await using var live = await LiveAsync(Engine.WebKit, "normal");
+        var watcher = live.Watcher;
+        await watcher.UntilAsync("secondsOf(video.played) > 2");
+        watcher.Click("media-control-bar media-play-button");
+        await watcher.UntilAsync("video.paused && video.buffered.end(video.buffered.length - 1) > video.currentTime + 6");
+        var buffered = watcher.Evaluate<double>("video.buffered.end(video.buffered.length - 1)");
+        watcher.Run("video.api.on('hlsBufferFlushing', (_, { endOffset }) => (window.isFlushed ||= endOffset > video.currentTime));");
+
+        watcher.Run("player.dispatchEvent(new CustomEvent('mediarenditionrequest', { detail: '0' }));");
+
+        await watcher.UntilAsync("video.api.manualLevel === 0");
+        Assert.False(watcher.Evaluate<bool>("!!window.isFlushed"));
+        watcher.Click("media-control-bar media-play-button");
+        await watcher.UntilAsync($"video.currentTime > {buffered} + 2");
+    }
+
     /// <summary>Uploads a lecture, and waits on its page until the first frame is decoded.</summary>
     private async Task ShowLectureAsync(Watcher watcher)
     {
