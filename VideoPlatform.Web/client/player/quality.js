@@ -24,6 +24,12 @@ export function quality(player, video, reload) {
     chosen = afterReload = automatic;
     const choose = () => (video.videoRenditions.selectedIndex = chosen = wanted);
     if (wanted !== automatic) api.once('hlsManifestParsed', () => queueMicrotask(choose)); // when the element has listed the renditions
+
+    // hls.js falls back to Auto, because this browser may be unable to decode the chosen quality. The menu must say so.
+    api.on('hlsError', (_, { type, errorAction }) => {
+      if (type !== 'mediaError' || !errorAction?.action) return; // a stall has no action
+      if (api.autoLevelEnabled && chosen !== automatic) video.videoRenditions.selectedIndex = chosen = automatic;
+    });
   });
   video.videoRenditions.addEventListener('change', ({ target }) => {
     if (target.selectedIndex !== chosen) target.selectedIndex = chosen;

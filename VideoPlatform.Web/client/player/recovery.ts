@@ -1,5 +1,5 @@
 import type Hls from 'hls.js';
-import type { Events } from 'hls.js';
+import type { Events, Fragment } from 'hls.js';
 
 /** Milliseconds in which hls.js can recover by itself, such as with another codec. */
 const grace = 1000;
@@ -33,13 +33,20 @@ export function recovery(video: HTMLVideoElement & { api?: Hls }, giveUp: () => 
   video.addEventListener('error', recoverSoon);
   video.addEventListener('hls', event => {
     isFatal = false;
-    (event as CustomEvent<Hls>).detail.on('hlsError' as Events.ERROR, (_, { fatal, type, details }) => {
-      if (fatal && type === 'mediaError') {
-        isFatal = true;
-        recoverSoon();
-      } else if (details === 'mediaSourceRequiresReset') resume();
+    const api = (event as CustomEvent<Hls>).detail;
+    api.on('hlsError' as Events.ERROR, (_, { fatal, type, details }) => {
+      if (fatal && type === 'mediaError') fail();
+      else if (details === 'mediaSourceRequiresReset') resume();
     });
+    if (api.config.liveDurationInfinity) return; // a broadcast is better off if hls.js skips what is damaged
+    limitResets(api);
+    refuseGaps(api, fail);
   });
+
+  function fail(): void {
+    isFatal = true;
+    recoverSoon();
+  }
 
   function recoverSoon(): void {
     clearTimeout(timer);
@@ -64,4 +71,32 @@ export function recovery(video: HTMLVideoElement & { api?: Hls }, giveUp: () => 
   function resume(): void {
     if (isPlaying) video.play().catch(() => {});
   }
+}
+
+/** hls.js counts failed appends in a row. After a reset it appends the segment before the damaged one, so it would never give up. */
+function limitResets(api: Hls): void {
+  const { appendErrorMaxRetry } = api.config;
+  let damaged: Fragment | undefined;
+  let resets = 0;
+  api.on('hlsError' as Events.ERROR, (_, { details, frag }) => {
+    if (details !== 'mediaSourceRequiresReset' || !frag) return;
+    damaged = frag;
+    if (++resets >= appendErrorMaxRetry + api.levels.length) api.config.appendErrorMaxRetry = 1;
+  });
+  api.on('hlsFragChanged' as Events.FRAG_CHANGED, (_, { frag }) => {
+    if (!damaged || frag.start <= damaged.start) return;
+    resets = 0;
+    api.config.appendErrorMaxRetry = appendErrorMaxRetry;
+  });
+}
+
+/** A segment that fails again after a reset can count as a gap, which hls.js skips silently. */
+function refuseGaps(api: Hls, fail: () => void): void {
+  api.once('hlsMediaDetached' as Events.MEDIA_DETACHED, () =>
+    api.on('hlsFragBuffered' as Events.FRAG_BUFFERED, (_, { frag }) => {
+      if (!frag.gap) return;
+      frag.gap = false;
+      fail();
+    }),
+  );
 }

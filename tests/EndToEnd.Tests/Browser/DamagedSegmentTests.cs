@@ -7,6 +7,8 @@ namespace EndToEnd.Tests.Browser;
 [Trait("Category", "Browser")]
 public sealed class DamagedSegmentTests(Platform platform)
 {
+    private int _damaged;
+
     /// <summary>The browser notices a wrong length as it buffers the segment, and a wrong slice only as it decodes it.</summary>
     public enum Damage
     {
@@ -37,9 +39,27 @@ public sealed class DamagedSegmentTests(Platform platform)
         await Assertions
             .Expect(visitor.Page.Locator("[data-why=unplayable]"))
             .ToBeVisibleAsync(new() { Timeout = Visitor.WithinMilliseconds });
+        Assert.InRange(_damaged, 2, 10);
     }
 
-    private async Task PlayAsync(Visitor visitor, Damage damage, int? times)
+    [Fact]
+    public async Task The_menu_says_Auto_if_the_player_gives_up_the_chosen_quality()
+    {
+        await using var visitor = await Visitor.OpenAsync(platform);
+        await PlayAsync(visitor, Damage.Length, times: null, ChooseAsync);
+
+        await visitor.VideoAsync("video.api.autoLevelEnabled && document.querySelector('media-rendition-menu').value === 'auto'");
+
+        async Task ChooseAsync()
+        {
+            await visitor
+                .Page.Locator("media-controller")
+                .EvaluateAsync("player => player.dispatchEvent(new CustomEvent('mediarenditionrequest', { detail: '0' }))");
+            await visitor.VideoAsync("video.api.manualLevel === 0 && document.querySelector('media-rendition-menu').value === '0'");
+        }
+    }
+
+    private async Task PlayAsync(Visitor visitor, Damage damage, int? times, Func<Task>? beforeDamage = null)
     {
         using var owner = await Account.NewAsync(platform);
         var video = await owner.Http.UploadAsync(
@@ -57,6 +77,7 @@ public sealed class DamagedSegmentTests(Platform platform)
         await visitor.Page.GotoAsync($"/watch/{video}");
         await visitor.PlayAsync();
         await visitor.VideoAsync("video.currentTime > 1.5");
+        await (beforeDamage?.Invoke() ?? Task.CompletedTask);
         playing.SetResult();
 
         async Task DamageAsync(IRoute route)
@@ -65,6 +86,7 @@ public sealed class DamagedSegmentTests(Platform platform)
             var length = segment.AsSpan().IndexOf("mdat"u8) + 4;
             segment.AsSpan(damage == Damage.Length ? length : length + 5, 100).Fill(0xFF);
             await playing.Task;
+            Interlocked.Increment(ref _damaged);
             await route.FulfillAsync(new() { BodyBytes = segment });
         }
     }
