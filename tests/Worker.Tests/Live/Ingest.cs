@@ -26,7 +26,7 @@ internal sealed class Ingest : IAsyncDisposable
 
     public int Port { get; } = FreePorts.Tcp();
 
-    public static async Task<Ingest> StartAsync()
+    public static async Task<Ingest> StartAsync(params string[] settings)
     {
         Ingest ingest = new();
         await ingest._api.StartAsync();
@@ -36,6 +36,7 @@ internal sealed class Ingest : IAsyncDisposable
             "--Ingest:Address=127.0.0.1",
             "--urls=http://127.0.0.1:0",
             "--Logging:LogLevel:Default=Warning",
+            .. settings,
         ]);
         await ingest._server.StartAsync();
         return ingest;
@@ -108,17 +109,6 @@ internal sealed class Ingest : IAsyncDisposable
             )
         );
         return port;
-    }
-
-    /// <summary>Waits for an RTMP player, then sends it a file as fast as it reads.</summary>
-    /// <returns>The URL.</returns>
-    public string ListenRtmp(string source)
-    {
-        var url = $"rtmp://127.0.0.1:{FreePorts.Tcp()}/live/file";
-        _broadcasters.Add(
-            Process.Start("ffmpeg", ["-nostdin", "-v", "fatal", "-i", source, .. $"-c copy -f flv -listen 1 {url}".Split(' ')])
-        );
-        return url;
     }
 
     public async ValueTask DisposeAsync()

@@ -82,10 +82,12 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
     [Trait("Category", "Long")]
     public async Task An_input_above_the_accepted_bit_rate_is_dropped_and_one_below_goes_on()
     {
-        var primary = Ingest.ListenRtmp(await LiveSources.TooFastAsync(14)); // SRT drops what a busy machine cannot read in time
-        Ingest.Push("backup", await LiveSources.PushAsync("25", 60));
-        var id = await Store.ProvisionAsync(primary, Ingest.UrlOf("backup"));
+        var (tooFast, backup) = (await LiveSources.TooFastAsync(14), await LiveSources.PushAsync("25", 60));
+        await using var primary = await Ingest.StartAsync($"--Ingest:MaxBacklogBytes={512 << 20}"); // else it drops a busy worker first
+        var id = await Store.ProvisionAsync(primary.UrlOf("primary"), Ingest.UrlOf("backup"));
         await using var worker = WorkerProcess.Start(Store);
+        await primary.UntilPlayedAsync(Patience);
+        primary.Push("primary", tooFast);
         await Poll.UntilAsync(
             () => worker.Output.Contains("ended, InputTooFast", StringComparison.Ordinal),
             Patience,
@@ -97,6 +99,7 @@ public sealed class InputTests(Servers servers) : LiveTest(servers)
             Patience,
             "the message to the owner"
         );
+        Ingest.Push("backup", backup);
         await Poll.UntilAsync(
             async () => (await Store.SegmentsAsync(id)).Count(each => each.Track == "180p") >= 3,
             Patience,
