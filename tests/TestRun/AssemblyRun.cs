@@ -47,6 +47,9 @@ internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesS
     /// <summary>Selects only the tests that compute for minutes in a full run. They get the CPU time that the others leave.</summary>
     public bool InBackground { get; init; }
 
+    /// <summary>Selects only the long tests that time a load. They need both cores, so a full run ends with them.</summary>
+    public bool IsAlone { get; init; }
+
     /// <summary>The folder of an ffmpeg to use instead of the one on PATH.</summary>
     public string? Ffmpeg { get; init; }
 
@@ -55,6 +58,7 @@ internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesS
 
     public string Title =>
         InBackground ? "Background"
+        : IsAlone ? "Alone"
         : IsSample ? Name.Replace("Tests", "OldFfmpeg")
         : Name;
 }
@@ -101,12 +105,13 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
             .. lane switch
             {
                 _ when assembly.InBackground => ["-trait", "Category=Background"],
+                _ when assembly.IsAlone => ["-trait", "Category=Alone"],
                 _ when assembly.IsSample => ["-trait", "Ffmpeg=Sample"],
                 Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
                 Lane.Browser => ["-trait", "Category=Browser", "-trait", "Category=BrowserSmoke"],
                 Lane.Soak or Lane.Stores or Lane.Cluster or Lane.Faults => ["-trait", $"Category={lane}"],
                 _ when names.Count > 0 || assembly is { Name: "Media.Tests", Ffmpeg: not null } => Without(_withOwnLane),
-                Lane.Full => Without(["Background", .. _withOwnLane]),
+                Lane.Full => Without(["Background", "Alone", .. _withOwnLane]),
                 Lane.Usual => Without(["Thorough", "Long", .. _withOwnLane]),
                 _ => Without(["Long", .. _withOwnLane]),
             },

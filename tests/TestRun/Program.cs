@@ -191,6 +191,10 @@ await using (Servers servers = new() { AsContainers = lane == Lane.Containers, K
     }
 
     await Task.WhenAll([RunInBackgroundAsync(), .. Enumerable.Range(0, atATime).Select(_ => RunWaitingAsync())]);
+    if (lane == Lane.Full && names.Count == 0 && ffmpeg is null && !stop.IsCancellationRequested)
+    {
+        await RunAsync(new("AppHost.Tests", 60, SharesServers: false) { IsAlone = true }, []);
+    }
 }
 
 Console.WriteLine("\nThe slowest tests, seconds:");

@@ -9,6 +9,7 @@ namespace AppHost.Tests.Proxies;
 
 /// <summary>A whole platform with its default limits, and all clients at one address.</summary>
 [Trait("Category", "Long")]
+[Trait("Category", "Alone")]
 public sealed partial class LectureHallTests(ITestOutputHelper output)
 {
     private const int Viewers = 300;

@@ -8,6 +8,7 @@ namespace AppHost.Tests.Proxies;
 
 /// <summary>A whole platform with its default limits, and all learners at one address.</summary>
 [Trait("Category", "Long")]
+[Trait("Category", "Alone")]
 public sealed class LtiClassTests(ITestOutputHelper output)
 {
     private const int Learners = 300;
