@@ -38,9 +38,9 @@ public sealed class IngestOptions : IValidatableObject
     [Range(0.1, 3600, ErrorMessage = "Ingest:StartTimeoutSeconds must be between 0.1 and 3600.")]
     public double StartTimeoutSeconds { get; set; } = 10;
 
-    /// <summary>Live.Api admits a broadcaster when the worker is connected, after up to 10 s.</summary>
+    /// <summary>Live.Api waits up to 10 s for the worker. On a busy server, the transactions after that take seconds more.</summary>
     [Range(0.1, 3600, ErrorMessage = "Ingest:CallbackTimeoutSeconds must be between 0.1 and 3600.")]
-    public double CallbackTimeoutSeconds { get; set; } = 12;
+    public double CallbackTimeoutSeconds { get; set; } = 20;
 
     /// <summary>A publisher without audio or video for this long is disconnected, so that it can connect again.</summary>
     [Range(0.1, 3600, ErrorMessage = "Ingest:IdleTimeoutSeconds must be between 0.1 and 3600.")]

@@ -136,6 +136,19 @@ public sealed class AdmissionTests
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task A_publisher_is_admitted_if_a_busy_server_decides_seconds_after_its_wait_for_a_worker()
+    {
+        await using var host = await IngestHost.StartAsync($"CallbackTimeoutSeconds={new IngestOptions().CallbackTimeoutSeconds}");
+        using var player = await host.PlayAsync();
+        var decided = Task.Delay(TimeSpan.FromSeconds(14), TimeProvider.System, Ct);
+        host.BeforeResponse = _ => decided;
+        using var publisher = await host.PublishAsync();
+        await publisher.SendAsync(Video(0), Command("deleteStream"));
+        AssertSame([Video(0)], await player.BroadcastAsync());
+    }
+
+    [Fact]
     public async Task A_publisher_that_leaves_while_it_waits_cancels_its_callback()
     {
         await using var host = await IngestHost.StartAsync();
