@@ -199,6 +199,10 @@ internal sealed class Traffic : IAsyncDisposable
             {
                 // The connection broke, or the broadcast has not begun.
             }
+            catch (HttpRequestException failure) when (track is null && failure.StatusCode == HttpStatusCode.ServiceUnavailable)
+            {
+                // A replica whose first read is slow has no playlist to fall back on, and asks players to retry.
+            }
         }
 
         async Task<string[]> LinksAsync(string playlist) =>
