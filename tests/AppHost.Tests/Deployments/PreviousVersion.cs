@@ -14,8 +14,8 @@ internal sealed class PreviousVersion : IDisposable
     /// <summary>The environment variable with the commit or tag to upgrade from. The default is the last tag.</summary>
     private const string Variable = "UPGRADE_FROM";
 
-    /// <summary>Used until there is a tag. No release before it can run beside this version.</summary>
-    private const string BeforeFirstTag = "HEAD";
+    /// <summary>Release 1.0.0, for a clone without tags. No release before it can run beside this version.</summary>
+    private const string FirstRolling = "c18646c0";
 
     private const string Backup = "VideoPlatform.Backup";
 
@@ -60,7 +60,7 @@ internal sealed class PreviousVersion : IDisposable
         return await BuildAsync(
             Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } given ? given
             : tags.Split('\n')[0] is { Length: > 0 } tag ? tag
-            : BeforeFirstTag
+            : FirstRolling
         );
     }
 
@@ -92,6 +92,20 @@ internal sealed class PreviousVersion : IDisposable
             project => $"{ProgramOf(project)}.dll"
         );
 
+    /// <summary>Builds those of the projects that this version has.</summary>
+    public async Task BuildProjectsAsync(params string[] names)
+    {
+        // Compiling ahead of time only saves time at later starts.
+        string[] options = ["-c", "Release", "-p:Precompiles=false", "-p:RunAnalyzers=false", "-p:AppHostEngine=local", "-nodeReuse:false"];
+        foreach (var project in (await CheckoutAsync()).ProductFiles(".csproj"))
+        {
+            if (names.Contains(Path.GetFileNameWithoutExtension(project)))
+            {
+                await RunAsync(_folder, ["dotnet", "build", project, .. options]);
+            }
+        }
+    }
+
     public void Dispose() => _lock.Dispose();
 
     private async Task PrepareAsync(string commit)
@@ -102,24 +116,7 @@ internal sealed class PreviousVersion : IDisposable
             await RunAsync(Repository.Root, "rm", "-rf", mark, _folder);
             await RunAsync(Repository.Root, "git", "clone", "--quiet", "--no-checkout", Repository.Root, _folder);
             await RunAsync(_folder, "git", "checkout", "--quiet", commit);
-            // Compiling ahead of time only saves time at later starts.
-            string[] options =
-            [
-                "-c",
-                "Release",
-                "-p:Precompiles=false",
-                "-p:RunAnalyzers=false",
-                "-p:AppHostEngine=local",
-                "-nodeReuse:false",
-            ];
-            foreach (var project in (await CheckoutAsync()).ProductFiles(".csproj"))
-            {
-                if (Path.GetFileNameWithoutExtension(project) is "VideoPlatform.AppHost" or Backup)
-                {
-                    await RunAsync(_folder, ["dotnet", "build", project, .. options]);
-                }
-            }
-
+            await BuildProjectsAsync("VideoPlatform.AppHost", Backup);
             await File.WriteAllTextAsync(mark, "", Ct);
         }
 

@@ -56,9 +56,13 @@ internal sealed class StoredData(PausedWork paused)
             await paused.WriteAsync(owner, await UploadAsync(owner, compressible));
         }
 
-        await data.Timing.WriteAsync(http.BaseAddress!, clip => UploadAsync(owner, clip));
-        await data.Timing.AddAsync(http.BaseAddress!, data._compressible);
-        await data.Timing.AddAsync(http.BaseAddress!, data._chunked);
+        if (!ReleaseRecords.IsNumbered(commit))
+        {
+            await data.Timing.WriteAsync(http.BaseAddress!, clip => UploadAsync(owner, clip));
+            await data.Timing.AddAsync(http.BaseAddress!, data._compressible);
+            await data.Timing.AddAsync(http.BaseAddress!, data._chunked);
+        }
+
         data._played = await data.PlayAsync(http, endpoints);
         return data;
     }
@@ -116,10 +120,7 @@ internal sealed class StoredData(PausedWork paused)
         await Tool.CheckedAsync("ffmpeg", ["-v", "error", "-xerror", .. video.Input, "-map", "0", "-f", "null", "-"]);
     }
 
-    private static async Task<(string Name, string Value)> LogInAsync(HttpClient http) =>
-        ("Authorization", $"Bearer {(await http.PostForJsonAsync("/api/v1/auth/login", _login)).GetProperty("token")}");
-
-    private static async Task<Guid> UploadAsync(PlatformAccount owner, string? path = null)
+    public static async Task<Guid> UploadAsync(PlatformAccount owner, string? path = null)
     {
         var video = await owner.UploadAsync(
             new ByteArrayContent(await (path is null ? Smoke.ClipAsync() : File.ReadAllBytesAsync(path, Ct)))
@@ -130,6 +131,9 @@ internal sealed class StoredData(PausedWork paused)
         );
         return video;
     }
+
+    private static async Task<(string Name, string Value)> LogInAsync(HttpClient http) =>
+        ("Authorization", $"Bearer {(await http.PostForJsonAsync("/api/v1/auth/login", _login)).GetProperty("token")}");
 
     /// <summary>Repeats a request that gets 503: after a restore, the services have to connect again.</summary>
     private static Task<HttpStatusCode> StatusAsync(HttpClient http, string path, params (string Name, string Value)[] headers) =>

@@ -9,6 +9,7 @@ public sealed class StoredDataTests : IAsyncLifetime
     private static readonly (string, string) _noRepairs = ("Encoding__RepairSpareBytes", "0");
 
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("videoplatform-release-");
+    private readonly StoredSchool _school = new();
     private PausedWork _paused = null!;
 
     public StoredDataTests() => File.SetUnixFileMode(_root.FullName, (UnixFileMode)0b111_001_001); // for the servers' accounts
@@ -24,6 +25,7 @@ public sealed class StoredDataTests : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         await _paused.DisposeAsync();
+        await _school.DisposeAsync();
         _root.Delete(recursive: true);
     }
 
@@ -32,10 +34,13 @@ public sealed class StoredDataTests : IAsyncLifetime
     public async Task The_state_folder_and_the_backup_of_a_release_play_the_same_bytes(string commit)
     {
         var data = await WriteAsync(commit);
+        var isNumbered = ReleaseRecords.IsNumbered(commit);
 
-        await using (var upgraded = Start(AppHostProcess.Program, OldState, [], _noRepairs))
+        await using (var upgraded = Start(AppHostProcess.Program, OldState, [], isNumbered ? [] : [_noRepairs]))
         {
-            await data.CheckAsync(await upgraded.HealthyAsync());
+            var opened = await upgraded.HealthyAsync();
+            await data.CheckAsync(opened);
+            await (isNumbered ? _school.CheckAsync(new(opened["gateway"]), isRestored: false) : Task.CompletedTask);
             ReleaseRecords.AssertKept(commit, ReleaseRecords.EndpointsFile, ShapesOf(upgraded));
             Assert.Contains(ShapesOf(upgraded), key => key.Subject == "dashboard");
             await RunAsync(CurrentTool, upgraded, OldState, "verify", "--content");
@@ -52,8 +57,9 @@ public sealed class StoredDataTests : IAsyncLifetime
         var endpoints = await moved.HealthyAsync();
         await RunAsync(CurrentTool, moved, state, "verify", Backups);
         await RunAsync(CurrentTool, moved, state, "restore", Backups);
-        await data.CheckAsync(endpoints, repairs: true);
-        await data.Timing.CheckRepairedAsync(new(endpoints["gateway"]));
+        await data.CheckAsync(endpoints, repairs: !isNumbered);
+        Uri gateway = new(endpoints["gateway"]);
+        await (isNumbered ? _school.CheckAsync(gateway, isRestored: true) : data.Timing.CheckRepairedAsync(gateway));
         await data.OptimizeAsync(endpoints);
         await RunAsync(CurrentTool, moved, state, "verify", "--content");
     }
@@ -84,6 +90,7 @@ public sealed class StoredDataTests : IAsyncLifetime
     private async Task<StoredData> WriteAsync(string commit)
     {
         using var release = await PreviousVersion.BuildAsync(commit);
+        var isNumbered = ReleaseRecords.IsNumbered(commit);
         Directory.CreateDirectory(OldState);
         // 3dc216e takes free ports only with --ephemeral, which deletes the state folder: here, only a link. It lists workers from two on.
         await using var platform = release.HasLocalEngine
@@ -93,10 +100,11 @@ public sealed class StoredDataTests : IAsyncLifetime
                 ["--ephemeral", "--Replicas:processing-worker=2"],
                 release.Programs
             )
-            : Start(release.AppHost, OldState, [], release.Programs);
+            : Start(release.AppHost, OldState, [], [release.Programs, .. isNumbered ? StoredSchool.AdminSettings : []]);
         var endpoints = await platform.HealthyAsync();
         ReleaseRecords.Check(commit, ReleaseRecords.EndpointsFile, ShapesOf(platform));
         var data = await StoredData.WriteAsync(endpoints, commit, _paused);
+        await (isNumbered ? _school.WriteAsync(new(endpoints["gateway"]), owner => StoredData.UploadAsync(owner)) : Task.CompletedTask);
         if (release.BackupTool is { } tool)
         {
             await RunAsync(tool, platform, OldState, "backup", Backups);
@@ -125,6 +133,7 @@ public sealed class StoredDataTests : IAsyncLifetime
                 ("Worker__LivePixelsPerSecond", "20000000"), // set, because measuring it would take a slot's time
                 ("ratelimit__requestsPerSecond", "10000"),
                 ("ratelimit__burst", "10000"),
+                ("webhooks__allowPrivateTargets", "true"), // the learning platform
                 _paused.Setting,
                 .. environment,
             ]

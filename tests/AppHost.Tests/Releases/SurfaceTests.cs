@@ -6,8 +6,11 @@ namespace AppHost.Tests.Releases;
 public sealed class SurfaceTests
 {
     private static readonly Lazy<Task<IReadOnlyList<Promise>>> _current = new(() => Surface.OfAsync(Checkout.Current));
+    private static readonly Lazy<Task<IReadOnlyList<Promise>>> _clients = new(() => ClientSurface.OfAsync(Checkout.Current));
 
-    public static TheoryData<string> Commits => [.. ReleaseRecords.Commits];
+    public static TheoryData<string> Commits => [.. ReleaseRecords.Chosen];
+
+    public static TheoryData<string> NumberedCommits => [.. ReleaseRecords.Commits.Where(ReleaseRecords.IsNumbered)];
 
     private static IEnumerable<Promise> Released =>
         ReleaseRecords.Commits.SelectMany(commit => ReleaseRecords.Read(commit, ReleaseRecords.SurfaceFile));
@@ -16,6 +19,11 @@ public sealed class SurfaceTests
     [MemberData(nameof(Commits))]
     public async Task Every_route_field_flag_script_and_setting_of_a_release_still_exists(string commit) =>
         ReleaseRecords.AssertKept(commit, ReleaseRecords.SurfaceFile, await _current.Value);
+
+    [Theory]
+    [MemberData(nameof(NumberedCommits))]
+    public async Task Every_command_of_vp_and_member_of_the_client_of_a_release_still_exists(string commit) =>
+        ReleaseRecords.AssertKept(commit, ReleaseRecords.ClientsFile, await _clients.Value);
 
     [Fact]
     public async Task Every_exception_is_needed() =>
@@ -74,5 +82,10 @@ public sealed class SurfaceTests
         using var release = await PreviousVersion.BuildAsync(commit);
 
         ReleaseRecords.Check(commit, ReleaseRecords.SurfaceFile, await Surface.OfAsync(await release.CheckoutAsync()));
+        if (ReleaseRecords.IsNumbered(commit))
+        {
+            await release.BuildProjectsAsync(ClientSurface.Project);
+            ReleaseRecords.Check(commit, ReleaseRecords.ClientsFile, await ClientSurface.OfAsync(await release.CheckoutAsync()));
+        }
     }
 }

@@ -35,7 +35,7 @@ public sealed partial class TestLms
         _app.MapGet("/course", (bool hasStorage, string claims) =>
             Post(
                 $"{(hasStorage ? Storage : "")}<iframe name=tool width=760 height=520 allow=autoplay></iframe>",
-                $"{new Uri(_toolKeys, "/lti/login")}",
+                $"{new Uri(ToolKeys, "/lti/login")}",
                 "tool",
                 ("iss", Issuer),
                 ("client_id", ClientId),

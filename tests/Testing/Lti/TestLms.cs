@@ -22,12 +22,13 @@ public sealed partial class TestLms : IAsyncDisposable
     private static readonly JsonWebTokenHandler _tokens = new() { SetDefaultTimesOnTokenCreation = false };
 
     private readonly WebApplication _app = LocalServer.Create();
-    private readonly Uri _toolKeys;
 
-    private TestLms(Uri toolKeys) => _toolKeys = toolKeys;
+    private TestLms(Uri toolKeys) => ToolKeys = toolKeys;
+
+    public Uri ToolKeys { get; set; }
 
     /// <summary>On another site than the tool.</summary>
-    public string Issuer => _app.Urls.First().Replace("127.0.0.1", _toolKeys.Host == "localhost" ? "127.0.0.1" : "localhost");
+    public string Issuer => _app.Urls.First().Replace("127.0.0.1", ToolKeys.Host == "localhost" ? "127.0.0.1" : "localhost");
 
     public string ClientId { get; } = $"{Guid.NewGuid():N}";
 
@@ -126,10 +127,10 @@ public sealed partial class TestLms : IAsyncDisposable
 
     private async Task<JsonNode> VerifyAsync(string? jwt, string audience)
     {
-        using var http = LocalClient.Create(_toolKeys);
+        using var http = LocalClient.Create(ToolKeys);
         TokenValidationParameters rules = new()
         {
-            IssuerSigningKeys = new JsonWebKeySet(await http.GetStringAsync(_toolKeys, Ct)).GetSigningKeys(),
+            IssuerSigningKeys = new JsonWebKeySet(await http.GetStringAsync(ToolKeys, Ct)).GetSigningKeys(),
             ValidIssuer = ClientId,
             ValidAudience = audience,
         };
