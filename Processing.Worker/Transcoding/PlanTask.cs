@@ -64,6 +64,7 @@ public sealed class PlanTask(
         {
             AudioOrdinals = [.. OutlineBuilder.AudioTasks(plan).Select(each => each.Ordinal)],
             VideoEncoders = [.. plan.Video?.Renditions.Select(each => each.Encoding.Codec).Distinct() ?? []],
+            VideoFeatures = plan.Video?.Picture is { ChangesSize: true, FitsFrames: true } ? [WorkerFeatures.FittedFrames] : [],
             AudioEncoders = [plan.Settings.AudioCodec],
         };
     }

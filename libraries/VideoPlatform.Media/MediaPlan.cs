@@ -226,6 +226,16 @@ public sealed record PictureFormat(
     /// <summary>Whether frames change their size. Each keeps its aspect ratio, between black bars.</summary>
     public bool ChangesSize { get; init; }
 
+    /// <summary>
+    /// Whether every frame is first fitted into this size, so that no change of size or pixel format restarts the filters. That also covers
+    /// changes between the sampled frames.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool FitsFrames { get; init; }
+
+    /// <summary>Whether a new size restarts the filters, which then forget the frames before it.</summary>
+    internal bool RestartsFilters => ChangesSize && !FitsFrames;
+
     /// <summary>Whether some frames have a time outside the video. They are dropped.</summary>
     public bool HasStrays { get; init; }
 

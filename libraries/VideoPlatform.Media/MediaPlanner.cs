@@ -105,7 +105,8 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var prober = new SourceProbe(ffmpeg, settings, workDir);
         var original = await prober.ProbeUploadAsync(path, ct);
         var header = await SourceHeader.ReadAsync(path, original, ct);
-        var widening = await AudioSamples.WideningAsync(prober, path, original, ct);
+        var seconds = await PacketIndex.SecondsAsync(prober, path, original, ct);
+        var widening = await AudioSamples.WideningAsync(prober, path, original, seconds, ct);
         progress?.Report(0.1);
 
         var (readPath, probe, normalized) = (path, original, (NormalizedSource?)null);
@@ -113,9 +114,9 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         {
             if (original.Video is { PixelFormat: null or "" })
             {
-                await PictureSamples.ReadAsync(prober, path, original, ct); // its refusal names the codec, unlike the muxer's
+                await PictureSamples.ReadAsync(prober, path, original, seconds, ct); // its refusal names the codec, unlike the muxer's
             }
-            var lacksTimes = Normalizer.MayLackTimes(original) && (await PictureSamples.ReadAsync(prober, path, original, ct)).IsReordered;
+            var lacksTimes = Normalizer.MayLackTimes(original) && (await PictureSamples.ReadAsync(prober, path, original, seconds, ct)).IsReordered;
             source.AdmitCopies?.Invoke(Normalizer.CopiesOf(original) * source.Bytes);
             var normalizer = new Normalizer(ffmpeg, settings);
             normalized = await normalizer.RemuxAsync(path, original, header, lacksTimes, widening, workDir, scratchDir, ct);
@@ -125,7 +126,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         }
 
         var cuts = normalized is null && widening.Count == 0 ? CutIndex.For(probe, settings) : null;
-        var sampling = SampleAsync(prober, readPath, probe, ct);
+        var sampling = SampleAsync(prober, readPath, probe, normalized is null ? seconds : probe.DurationSeconds, ct);
         var track = normalized is null && probe.Video is { } video ? header.Tracks.GetValueOrDefault(video.Index) : null;
         var indexing = PacketIndex.ReadAsync(prober, readPath, probe, sampling, cuts, track, settings.MaxFrames, ct);
         await Task.WhenAll(sampling, indexing); // if both fail, the first one's reason is reported
@@ -153,9 +154,9 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         return copied is null ? plan : copying with { Copied = copied };
     }
 
-    private static async Task<PictureSamples?> SampleAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct)
+    private static async Task<PictureSamples?> SampleAsync(SourceProbe prober, string path, IMediaAnalysis probe, double seconds, CancellationToken ct)
     {
-        var samples = probe.Video is null ? null : await PictureSamples.ReadAsync(prober, path, probe, ct);
+        var samples = probe.Video is null ? null : await PictureSamples.ReadAsync(prober, path, probe, seconds, ct);
         return samples is { HasCaptions: false } && probe.Video?.CodecName is "h264" or "hevc"
             ? samples with
             {
@@ -257,9 +258,9 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var (probe, samples, frames) = (source.Probe, source.Samples!, source.Index.Frames!);
         var stream = probe.Video!;
         var (settings, origin) = (plan.Settings, plan.OriginTicks);
-        var picture = PicturePlanner.Plan(probe, samples, frames);
+        var picture = PicturePlanner.Plan(probe, samples, source.Index);
         // A matrix that only some frames carry restarts the filters, as a new size does.
-        var restarts = picture.ChangesSize || (samples.Matrices.Count > 0 && probe.RawOf(stream).Side("displaymatrix") is null);
+        var restarts = picture.RestartsFilters || (samples.Matrices.Count > 0 && probe.RawOf(stream).Side("displaymatrix") is null);
         var kept = settings.Trims ? frames.On(picture.Grid).Within(origin, soundEnd) : frames.On(picture.Grid);
         var shown = kept.Shown(origin, soundEnd);
         var end = shown.End - origin;

@@ -24,6 +24,9 @@ public sealed record PlannedWork(IReadOnlyList<double> Chunks, double? Audio, in
     /// <summary>The same for the audio task.</summary>
     public IReadOnlyList<string> AudioEncoders { get; init; } = [];
 
+    /// <summary>The <see cref="WorkerFeatures"/> that a worker needs to claim a chunk.</summary>
+    public IReadOnlyList<string> VideoFeatures { get; init; } = [];
+
     /// <summary>The joining task's share of the work, compared with the tasks that it joins.</summary>
     private const double FinalShare = 0.03;
 

@@ -88,7 +88,7 @@ public sealed partial class TaskOutcomes(
                         created.Select(each => (float)each.Weight).ToArray(),
                         created.Select(each => each.Slots).ToArray(),
                         task.TaskId,
-                        work.VideoEncoders.ToArray(),
+                        work.VideoEncoders.Concat(work.VideoFeatures).ToArray(),
                         work.AudioEncoders.ToArray(),
                         job.Kind.Capability,
                         job.Kind.IsIdle,

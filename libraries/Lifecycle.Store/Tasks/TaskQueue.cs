@@ -110,7 +110,7 @@ public sealed record ClaimRoom(int Free, int Slots, int MaxJobs)
     public IReadOnlyList<TaskKind> Extra { get; init; } = [];
 
     /// <summary>Lists what a worker of this version can do. It claims a task only if the list has all that the task needs.</summary>
-    internal static string[] CapabilitiesOf(IEnumerable<string> encoders) => [.. JobKind.All.Select(kind => kind.Capability), .. encoders];
+    internal static string[] CapabilitiesOf(IEnumerable<string> encoders) => [.. JobKind.All.Select(kind => kind.Capability), .. WorkerFeatures.All, .. encoders];
 }
 
 public enum HeartbeatResponse

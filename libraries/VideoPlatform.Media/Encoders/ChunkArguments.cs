@@ -146,7 +146,7 @@ internal static class ChunkArguments
     /// must then drop frames whose time has passed.
     /// </summary>
     private static string Mode(PictureFormat picture, bool coversHoles) =>
-        picture.ChangesSize && (picture.DropRepeated || coversHoles) ? "vfr" : "passthrough";
+        picture.RestartsFilters && (picture.DropRepeated || coversHoles) ? "vfr" : "passthrough";
 
     private static string[] Image(string label, string name, int quality, string mode) =>
         ["-map", $"[{label}]", "-fps_mode", mode, .. EncoderProfile.Jpeg(quality), name];

@@ -27,12 +27,14 @@ internal static class FilterGraph
         var quickest = ladder.IndexOf(RenditionPlan.Quickest(ladder));
         var (starts, outputs) = Connect(ladder, chunk, quickest);
         var graph = new StringBuilder($"[0:{video.StreamIndex}]");
-        graph.AppendJoin(',', GeometryFilters.Upright(video.Picture).Prepend(Source(plan, chunk, coversHoles))).Append(Split(starts));
+        var (fitting, picture) = GeometryFilters.FitFrames(video.Picture);
+        string[] shaping = [Source(plan, chunk, coversHoles), .. fitting, .. GeometryFilters.Upright(picture)];
+        graph.AppendJoin(',', shaping).Append(Split(starts));
         foreach (var (i, rendition) in ladder.Index().Where(each => outputs[each.Index].Count > 0))
         {
             var filters =
                 i == 0 || i == quickest
-                    ? Convert(video.Picture, rendition)
+                    ? Convert(picture, rendition)
                         + (coversHoles ? CoverHoles(video, chunk, rendition, i) : ShowAgain(plan, chunk, rendition, i))
                     : Scale(rendition.Width, rendition.Height);
             graph.Append($";[n{i}]{filters},setsar=1{Split(outputs[i])}");

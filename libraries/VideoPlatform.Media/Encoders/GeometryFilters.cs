@@ -1,6 +1,6 @@
 namespace VideoPlatform.Media.Encoders;
 
-/// <summary>Shapes frames, in this order: deinterlace, crop, turn, flatten alpha, fit. Ordinary video needs none of this.</summary>
+/// <summary>Shapes frames, in this order: deinterlace, crop, turn, flatten alpha, fit. Upright progressive video is fitted first.</summary>
 internal static class GeometryFilters
 {
     public static IEnumerable<string> InputOptions(PictureFormat picture, int stream) =>
@@ -9,11 +9,38 @@ internal static class GeometryFilters
             .. picture is { ChangesAspect: true, Aspects: null } ? (string[])["-nofind_stream_info", "-strict", "strict"] : [],
             // ffmpeg would turn frames before they are deinterlaced, and only those that carry a matrix.
             .. picture.Orientation is null ? [] : (string[])["-noautorotate"],
+            .. picture.FitsFrames ? (string[])["-reinit_filter", "0"] : [],
             .. picture.Decoder is null ? [] : (string[])[$"-c:{stream}", picture.Decoder],
         ];
 
     public static IEnumerable<string> Deinterlace(PictureFormat picture) =>
         picture.Interlaced ? [$"bwdif=mode=send_frame:parity=auto:deint={(picture.IsPartlyInterlaced ? "interlaced" : "all")}"] : [];
+
+    /// <summary>
+    /// Applies <see cref="PictureFormat.FitsFrames"/>. Only scale and pad accept frames that change, so no filter before them may read
+    /// pixels. Full range is converted here, because pad and premultiply would make its black gray.
+    /// </summary>
+    /// <returns>The filters, and the format that they leave.</returns>
+    public static (string[] Filters, PictureFormat Result) FitFrames(PictureFormat picture)
+    {
+        if (!picture.FitsFrames)
+        {
+            return ([], picture);
+        }
+        var (width, height) = (Math.Max(2, picture.Width & ~1), Math.Max(2, picture.Height & ~1));
+        var range = picture.Conversion is ColourConversion.FullRange ? ":in_range=pc:out_range=tv" : "";
+        string[] filters =
+        [
+            $"scale={Side(width, $"{height}*a")}:{Side(height, $"{width}/a")}:flags=bicubic:eval=frame{range}",
+            picture.HasAlpha ? "format=yuva444p" : "format=yuv420p",
+            $"pad={width}:{height}:(ow-iw)/2:(oh-ih)/2:eval=frame",
+        ];
+        return (filters, picture with { ChangesSize = false, Conversion = ColourConversion.None });
+
+        // Frames of the planned size get no bars, even if it is odd.
+        string Side(int whole, string scaled) =>
+            $"'if(eq(iw,{picture.Width})*eq(ih,{picture.Height}),{whole},clip(2*round({scaled}/2),2,{whole}))'";
+    }
 
     public static IEnumerable<string> Upright(PictureFormat picture)
     {

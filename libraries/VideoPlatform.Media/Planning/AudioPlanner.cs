@@ -21,11 +21,12 @@ internal static partial class AudioPlanner
         {
             var read = source.Probe.AudioStreams.First(stream => stream.Index == source.IndexOf(streams[0].Index));
             var channels = streams is [{ Channels: 1 } only] && !source.Widening.Contains(only.Index) ? 1 : 2;
+            var language = source.Header.Tracks.GetValueOrDefault(streams[0].Index)?.LacksLanguage == true ? null : Tag(streams[0], "language");
             return new(
                 read.Index,
                 $"audio-{i + 1}",
-                LanguageOf(streams[0]),
-                LabelOf(streams[0], i + 1, labels),
+                LanguageOf(language ?? ""),
+                LabelOf(streams[0], language, i + 1, labels),
                 streams == preferred,
                 channels,
                 RateOf(read),
@@ -68,9 +69,8 @@ internal static partial class AudioPlanner
 
     private static string? Tag(AudioStream stream, string name) => stream.Tags?.FirstOrDefault(tag => tag.Key == name).Value;
 
-    private static string LanguageOf(AudioStream stream)
+    private static string LanguageOf(string code)
     {
-        var code = Tag(stream, "language") ?? "";
         if (LanguageTags.FindByCode(code) is { } known)
         {
             return known.Tag;
@@ -81,10 +81,10 @@ internal static partial class AudioPlanner
     /// <summary>
     /// Returns the title, else the language, else a number. Labels are unique, because HLS requires different names in a group.
     /// </summary>
-    private static string LabelOf(AudioStream stream, int number, HashSet<string> taken)
+    private static string LabelOf(AudioStream stream, string? language, int number, HashSet<string> taken)
     {
         var title = Unprintable().Replace(Tag(stream, "title") ?? "", "").Replace('"', '\'').Trim();
-        var name = title.Length > 0 ? Cut(title, 80) : LanguageTags.FindByCode(Tag(stream, "language"))?.Name;
+        var name = title.Length > 0 ? Cut(title, 80) : LanguageTags.FindByCode(language)?.Name;
         var label =
             IsDescription(stream) && !SaysDescription().IsMatch(title) ? AudioRendition.DescribedLabel(name) : name ?? $"Audio {number}";
         var unique = label;

@@ -11,7 +11,7 @@ internal static class AudioSamples
     private const int MinFrames = 2;
 
     /// <returns>The indexes of such streams. An MP4 is trusted, because it can be planned before its audio is fetched.</returns>
-    public static async Task<IReadOnlyList<int>> WideningAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct)
+    public static async Task<IReadOnlyList<int>> WideningAsync(SourceProbe prober, string path, IMediaAnalysis probe, double seconds, CancellationToken ct)
     {
         // With these codecs, each frame declares its channels.
         var wideFrames = probe
@@ -22,7 +22,7 @@ internal static class AudioSamples
             return [];
         }
         var intervals = PictureSamples
-            .Starts(probe.StartSeconds, probe.DurationSeconds)
+            .Starts(probe.StartSeconds, seconds)
             .Select(start => $"{start:0.###}%+#{Packets * probe.AudioStreams.Count}");
         var arguments = $"-select_streams a -read_intervals {string.Join(',', intervals)} -show_entries frame=stream_index,channels";
         try

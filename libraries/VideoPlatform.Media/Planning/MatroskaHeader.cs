@@ -8,6 +8,8 @@ internal static class MatroskaHeader
 {
     private const ulong Header = 0x1A45DFA3;
     private const ulong Segment = 0x18538067;
+    private const ulong Info = 0x1549A966;
+    private const ulong WritingApp = 0x5741;
     private const ulong TrackList = 0x1654AE6B;
     private const ulong Track = 0xAE;
     private const ulong CodecId = 0x86;
@@ -17,6 +19,10 @@ internal static class MatroskaHeader
     private const int HeadBytes = 256 << 10;
 
     private static readonly ulong[] _pixelCrops = [0x54AA, 0x54BB, 0x54CC, 0x54DD];
+    private static readonly ulong[] _languages = [0x22B59C, 0x22B59D];
+
+    /// <summary>How the recorders of Chromium and Firefox name themselves.</summary>
+    private static readonly string[] _browsers = ["Chrome", "QTwritingAppLibWebM"];
 
     /// <returns><see langword="true"/> also if no size is declared, as in a streamed file.</returns>
     public static async Task<bool> IsWholeAsync(string path, CancellationToken ct) =>
@@ -34,9 +40,16 @@ internal static class MatroskaHeader
                 Encoding.Latin1.GetString(Find(track, CodecId).FirstOrDefault()),
                 _pixelCrops.SelectMany(id => Find(track, Video, id)).Any(pixels => pixels.Any(part => part != 0)),
                 []
-            ))
+            )
+            {
+                LacksLanguage = _languages.All(id => Find(track, id).Count == 0) && IsByBrowser(head),
+            })
             .Index()
             .ToDictionary();
+
+    private static bool IsByBrowser(byte[] head) =>
+        Find(head, Segment, Info, WritingApp)
+            .Exists(app => _browsers.Any(name => Encoding.Latin1.GetString(app).StartsWith(name, StringComparison.Ordinal)));
 
     /// <summary>
     /// Copies a file of ffmpeg's with its display size marked as unknown, for which ffmpeg has no option. A known size overrides the aspect

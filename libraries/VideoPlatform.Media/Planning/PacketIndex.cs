@@ -44,10 +44,11 @@ internal static class PacketIndex
         var video = probe.Video;
         List<long> keyFrames = [];
         GopIndex gops = new();
+        var alpha = AlphaFrames.None;
         await prober.ReadAsync(
             path,
             probe.Demuxer,
-            ["-show_entries", "packet=stream_index,pts,duration,size,flags"],
+            ["-show_entries", "packet=stream_index,pts,duration,size,flags:packet_side_data=side_data_type"],
             fields =>
             {
                 // stream_index,pts,duration,size,flags; side data can follow.
@@ -56,6 +57,15 @@ internal static class PacketIndex
                     return;
                 }
                 cuts?.Add(index, times.Base, fields);
+                if (index == video?.Index)
+                {
+                    alpha = (alpha, fields.Contains("Matroska BlockAdditional")) switch
+                    {
+                        (AlphaFrames.None, true) => AlphaFrames.ToTheEnd,
+                        (AlphaFrames.ToTheEnd, false) => AlphaFrames.Interrupted,
+                        _ => alpha,
+                    };
+                }
                 if (index == video?.Index && long.TryParse(fields[1], out var pts) && int.TryParse(fields[3], out var size))
                 {
                     gops.Add(times.Base.ToTicks(pts), size, fields[4].Contains('K'), !fields[4].Contains('D'));
@@ -89,6 +99,7 @@ internal static class PacketIndex
                 ? SourceIndex.Of(probe, streams, keyFrames) with
                 {
                     Gops = gops,
+                    Alpha = alpha,
                 }
                 : null;
         if (fromPackets is not null && aspects is null)
@@ -122,8 +133,38 @@ internal static class PacketIndex
         );
         frames.Complete();
         frames.HoldLast(header?.LastDuration ?? 0, probe.RawOf(video).Seconds);
-        return (fromPackets ?? new(FrameTimes.From(frames, probe.EndSeconds), streams)) with { Aspects = aspects };
+        return (fromPackets ?? new(FrameTimes.From(frames, probe.EndSeconds), streams)) with { Aspects = aspects, Alpha = alpha };
     }
+
+    /// <summary>
+    /// Returns the length over which samples are spread. A file that was written while it was recorded, as by a browser, declares none, so
+    /// its packets are read for it.
+    /// </summary>
+    public static async Task<double> SecondsAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct)
+    {
+        if (probe.DurationSeconds > 0 || probe.Demuxer is not ("matroska" or "mov"))
+        {
+            return probe.DurationSeconds;
+        }
+        var stream = (MediaStream?)probe.Video ?? probe.Audio.First();
+        StreamTimes times = new(TimeBase.Of(probe.RawOf(stream)), maxKept: 0);
+        string[] arguments = ["-select_streams", $"{stream.Index}", "-show_entries", "packet=pts"];
+        await prober.ReadAsync(path, probe.Demuxer, arguments, fields => times.Add(fields[0], "", keep: false), ct);
+        times.Complete();
+        return times.Count == 0 ? 0 : VideoPlan.SecondsOf(times.End) - probe.StartSeconds;
+    }
+}
+
+/// <summary>Which frames of a WebM file have alpha beside them. Chromium declares alpha for every recording, and adds it as needed.</summary>
+internal enum AlphaFrames
+{
+    None,
+
+    /// <summary>All from some frame on.</summary>
+    ToTheEnd,
+
+    /// <summary>Frames without alpha follow one with it. libvpx would drop those.</summary>
+    Interrupted,
 }
 
 /// <param name="Frames"><see langword="null"/> without video.</param>
@@ -134,6 +175,8 @@ internal sealed record SourceIndex(FrameTimes? Frames, IReadOnlyDictionary<int, 
 
     /// <summary>Set if sampled pictures of one size differ in their pixel aspect.</summary>
     public AspectChanges? Aspects { get; init; }
+
+    public AlphaFrames Alpha { get; init; }
 
     public long EndTicks => Streams.Values.Where(times => times.Count > 0).Select(times => times.End).DefaultIfEmpty(0).Max();
 

@@ -13,14 +13,26 @@ internal static class PicturePlanner
     public static PictureFormat Plan(VideoStream video) =>
         Plan(video, GeometryPlanner.SizeOf(video, null), video.ClockwiseRotation is 90 or 270);
 
-    public static PictureFormat Plan(IMediaAnalysis probe, PictureSamples samples, FrameTimes frames)
+    public static PictureFormat Plan(IMediaAnalysis probe, PictureSamples samples, SourceIndex index)
     {
+        var frames = index.Frames!;
         var (video, raw) = (probe.Video!, probe.RawOf(probe.Video!));
         var crop = GeometryPlanner.CropOf(probe);
         var orientation = GeometryPlanner.OrientationOf(raw.Side("displaymatrix") ?? samples.Matrices.ElementAtOrDefault(0));
-        var picture = Plan(video, samples.Largest ?? GeometryPlanner.SizeOf(video, crop), orientation?.Transposes == true);
+        var size = samples.Largest ?? GeometryPlanner.SizeOf(video, crop);
+        var picture = Plan(video, size, orientation?.Transposes == true);
+        if (picture.Decoder is not null && index.Alpha is not AlphaFrames.ToTheEnd)
+        {
+            picture = picture with { HasAlpha = false, Decoder = null };
+        }
+        var isPlain =
+            video is { PixelFormat: "yuv420p" or "yuvj420p" or "yuva420p", Rotation: 0 }
+            && picture is { Interlaced: false, Conversion: ColourConversion.None or ColourConversion.FullRange }
+            && samples is { IsInterlaced: false, ChangesAspect: false, Matrices: [] }
+            && (crop, orientation, size.Aspect) is (null, null, 1);
         return picture with
         {
+            FitsFrames = isPlain,
             Interlaced = picture.Interlaced || samples.IsInterlaced,
             IsPartlyInterlaced = samples is { IsInterlaced: true, IsProgressive: true },
             DropRepeated = frames.Repeated > 0,

@@ -50,10 +50,15 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
         return Enumerable.Range(0, points).Select(i => first + (i * duration / points));
     }
 
+    /// <param name="seconds">See <see cref="PacketIndex.SecondsAsync"/>.</param>
     /// <exception cref="MediaUnusableException">No picture can be decoded.</exception>
-    public static async Task<PictureSamples> ReadAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct) =>
-        await ReadAsync(prober, path, probe.Demuxer, probe.Video!.Index, Starts(probe.StartSeconds, probe.DurationSeconds), ct)
-        ?? throw probe.Undecodable();
+    public static async Task<PictureSamples> ReadAsync(
+        SourceProbe prober,
+        string path,
+        IMediaAnalysis probe,
+        double seconds,
+        CancellationToken ct
+    ) => await ReadAsync(prober, path, probe.Demuxer, probe.Video!.Index, Starts(probe.StartSeconds, seconds), ct) ?? throw probe.Undecodable();
 
     /// <summary>Fetches and reads the pictures that an index points to. This needs no probe, so it can run beside one.</summary>
     /// <returns><see langword="null"/> if no frame can be decoded.</returns>

@@ -111,12 +111,15 @@ internal sealed class SourceAccountant(SourceReading source, MediaPlan plan, str
                 : (SourceEntry?[])[],
         ];
 
-    private static IEnumerable<SourceEntry?> Conversions(VideoPlan video, PictureFormat picture) =>
+    private IEnumerable<SourceEntry?> Conversions(VideoPlan video, PictureFormat picture) =>
         [
             picture.Crop is { } crop ? Converted("crop", $"The frames were cropped to {crop.Width}x{crop.Height}.") : null,
             picture.Interlaced ? Converted("interlacing", "The frames were deinterlaced.") : null,
             picture.Orientation is not null ? Converted("rotation", "The frames were turned upright.") : null,
-            picture.HasAlpha ? Converted("alpha", "Transparent parts became black.") : null,
+            picture.HasAlpha ? Converted("alpha", "Transparent parts became black.")
+            : source.Index.Alpha is AlphaFrames.Interrupted && GeometryPlanner.HasAlpha(_file.Video!)
+                ? LeftOut("alpha", "Only some frames have transparency. They are shown without it.")
+            : null,
             picture.ChangesSize
                 ? Converted("aspect", "Frames of another shape got black bars.")
                 : new("aspect", "kept", "The pixels are square."),

@@ -25,6 +25,9 @@ internal sealed record TrackHeader(string Codec, bool IsCropped, IReadOnlyList<E
     /// <summary>Whether the codec's parameters change within the track, as in joined files.</summary>
     public bool HasSeveralDescriptions { get; init; }
 
+    /// <summary>Whether a browser wrote it without a language. ffmpeg then reports Matroska's default, English, which other writers mean.</summary>
+    public bool LacksLanguage { get; init; }
+
     /// <summary>The duration of the last sample in an MP4, in the track's time base.</summary>
     public int LastDuration { get; init; }
 

@@ -42,7 +42,7 @@ internal sealed class TitlePlanner(SourceReading source, MediaPlan plan, FrameTi
 
     private bool NeedsCorrection()
     {
-        var (stream, picture) = (source.Probe.Video!, _video.Picture);
+        var (stream, picture) = (source.Probe.Video!, _video.Picture with { FitsFrames = false });
         return picture != new PictureFormat(stream.Size.Width, stream.Size.Height, false, false, ColourConversion.None, picture.Colours)
             || stream.Rotation != 0
             || source.Samples!.Matrices.Count > 0

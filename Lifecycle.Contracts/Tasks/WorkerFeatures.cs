@@ -1,0 +1,13 @@
+namespace Lifecycle.Contracts.Tasks;
+
+/// <summary>
+/// What a task can need beside its kind of job and its encoders. Workers of earlier releases do not list these, so they leave alone a task
+/// that they would get wrong (ADR 64).
+/// </summary>
+public static class WorkerFeatures
+{
+    /// <summary>Repeats frames in a video that changes its size.</summary>
+    public const string FittedFrames = "feature:fitted-frames";
+
+    public static IReadOnlyList<string> All { get; } = [FittedFrames];
+}
