@@ -175,4 +175,7 @@ public sealed record ConformanceReport(IReadOnlyList<ConformanceCheck> Checks)
 [JsonSerializable(typeof(VersionOutline))]
 [JsonSerializable(typeof(Catalogue))]
 [JsonSerializable(typeof(ConformanceReport))]
+[JsonSerializable(typeof(AudioCorrection))]
+[JsonSerializable(typeof(IReadOnlyList<TrackLevels>))]
+[JsonSerializable(typeof(IReadOnlyList<MediaWarning>))]
 public sealed partial class MediaJson : JsonSerializerContext;

@@ -9,5 +9,8 @@ public static class WorkerFeatures
     /// <summary>Repeats frames in a video that changes its size.</summary>
     public const string FittedFrames = "feature:fitted-frames";
 
-    public static IReadOnlyList<string> All { get; } = [FittedFrames];
+    /// <summary>Applies a job's audio correction. The trigger <c>need_audio_correction</c> asks for it.</summary>
+    public const string AudioCorrection = "feature:audio-correction";
+
+    public static IReadOnlyList<string> All { get; } = [FittedFrames, AudioCorrection];
 }

@@ -11,6 +11,9 @@ public enum EditKind
 
     /// <summary>The same part of the same file is encoded again.</summary>
     Encode,
+
+    /// <summary>The same part of the same file, with or without a correction of its audio.</summary>
+    Audio,
     Trim,
     Replace,
 }

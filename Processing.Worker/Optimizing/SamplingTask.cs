@@ -38,7 +38,14 @@ internal sealed class SamplingTask(
 
         // Always one thread, whatever Worker:Threads says, so that every machine makes the same bytes.
         OptimizationGoal goal = new(
-            options.WithCaps(new() { Preset = options.Preset, Range = task.Range }),
+            options.WithCaps(
+                new()
+                {
+                    Preset = options.Preset,
+                    Range = task.Range,
+                    AudioCorrection = task.AudioCorrection,
+                }
+            ),
             options.TargetSsim,
             fitness.Encoders.Contains(RenditionFamily.Av1Encoder),
             (input.Normalizes ?? options.NormalizeLoudness) ? options.LoudnessLufs : null

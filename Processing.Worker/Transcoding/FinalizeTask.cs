@@ -55,6 +55,7 @@ public sealed class FinalizeTask(
             storyboard,
             file => context.Stored(file, leases[file.Name])
         );
+        plan = plan with { Source = plan.Source with { Levels = audio?.Result.Levels } };
         // What players could load before is part of the version. It differs from the results only where a task was repeated.
         return (plan, encoded with { Catalogue = (await outcomes.EarlyAsync(task.JobId, ct)).KeepIn(encoded.Catalogue) });
     }

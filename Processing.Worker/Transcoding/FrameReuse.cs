@@ -1,8 +1,10 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Versions;
 using Processing.Worker.Rewriting;
 using Processing.Worker.Tasks;
+using VideoPlatform.Media.AudioFaults;
 using VideoPlatform.Media.Rewriting;
 
 namespace Processing.Worker.Transcoding;
@@ -49,6 +51,13 @@ public sealed partial class FrameReuse(
         {
             var whole = (double)(media["untrimmedSeconds"] ??= order.Old.Catalogue.DurationSeconds);
             media["durationSeconds"] = Math.Round((task.Range.End ?? whole) - task.Range.Start, 6);
+        }
+
+        if (task.AudioCorrection is { } correction)
+        {
+            var levels = media["levels"].Deserialize(MediaJson.Default.IReadOnlyListTrackLevels) ?? [];
+            version = CorrectedAudio.WithDefault(version, correction, levels);
+            media["warnings"] = JsonSerializer.SerializeToNode(version.Report.Warnings!, MediaJson.Default.IReadOnlyListMediaWarning);
         }
 
         return await finalizer.PublishAsync(context, version, media.ToJsonString());

@@ -22,6 +22,12 @@ internal static class EditActions
         video.MapPost("/untrim", (HttpContext context, PlatformApi api, Guid id) =>
             StartAsync(context, api, HttpMethod.Delete, $"{id}/trim", new { })
         );
+        video.MapPost("/audio-correction", (HttpContext context, PlatformApi api, Guid id) =>
+            StartAsync(context, api, HttpMethod.Put, $"{id}/audio-correction", new { })
+        );
+        video.MapPost("/audio-correction/undo", (HttpContext context, PlatformApi api, Guid id) =>
+            StartAsync(context, api, HttpMethod.Delete, $"{id}/audio-correction", new { })
+        );
         video.MapPost("/versions/{version:int}/restore", (HttpContext context, PlatformApi api, Guid id, int version) =>
             StartAsync(context, api, HttpMethod.Post, $"{id}/versions/{version}/restore", new { })
         );

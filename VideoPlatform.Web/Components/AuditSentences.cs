@@ -21,6 +21,8 @@ internal static class AuditSentences
         ["video.replace"] = Text("{0} replaced the file of “{1}”."),
         ["video.encode"] = Text("{0} had “{1}” encoded again."),
         ["video.optimize"] = Text("{0} had “{1}” optimised."),
+        ["video.correct_audio"] = Text("{0} corrected the audio of “{1}”."),
+        ["video.undo_audio_correction"] = Text("{0} undid the audio correction of “{1}”."),
         ["video.restore_version"] = Text("{0} restored a version of “{1}”."),
         ["video.remove_version"] = Text("{0} removed a version of “{1}”."),
         ["video.set_audio_description"] = Text("{0} uploaded an audio description for “{1}”."),

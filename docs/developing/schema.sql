@@ -391,6 +391,7 @@ create table jobs (
     sends_webhooks boolean not null default true,
     removes_older boolean not null default false,
     base_version integer,
+    audio_correction jsonb,
     PRIMARY KEY (id),
     FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE,
     CHECK (priority >= 0 AND priority <= 10),
@@ -402,6 +403,7 @@ CREATE INDEX jobs_started ON jobs USING btree (started_at) WHERE started_at IS N
 CREATE INDEX jobs_state ON jobs USING btree (state, sequence) WHERE state = ANY (ARRAY['pending'::text, 'queued'::text, 'processing'::text, 'paused'::text]);
 CREATE INDEX jobs_uncompleted ON jobs USING btree (state, id) WHERE state <> 'completed'::text;
 CREATE INDEX jobs_video ON jobs USING btree (video_id);
+CREATE TRIGGER inherit_audio_correction BEFORE INSERT ON jobs FOR EACH ROW WHEN (new.edit IS NOT NULL OR (new.kind = ANY (ARRAY['ingest'::text, 'transcode'::text]))) EXECUTE FUNCTION inherit_audio_correction();
 CREATE TRIGGER measure_usage AFTER UPDATE OF state ON jobs FOR EACH ROW WHEN (new.state IS DISTINCT FROM old.state) EXECUTE FUNCTION measure_usage();
 CREATE TRIGGER totals AFTER INSERT OR DELETE OR UPDATE OF state, output ON jobs FOR EACH ROW EXECUTE FUNCTION total_jobs();
 CREATE UNIQUE INDEX jobs_one_live_distribution ON jobs USING btree (video_id) WHERE kind = 'distribute'::text AND (state <> ALL (ARRAY['completed'::text, 'failed'::text, 'cancelled'::text]));
@@ -1083,6 +1085,7 @@ CREATE INDEX tasks_leased_jobs ON tasks USING btree (job_id) WHERE state = 'leas
 CREATE INDEX tasks_video ON tasks USING btree (video_id);
 CREATE INDEX tasks_waiting ON tasks USING btree (job_id) WHERE kind = 'finalize'::text AND state = 'waiting'::text;
 CREATE INDEX tasks_wanted ON tasks USING btree (owner) WHERE state = 'runnable'::text AND wanted_at IS NOT NULL;
+CREATE TRIGGER need_audio_correction BEFORE INSERT ON tasks FOR EACH ROW EXECUTE FUNCTION need_audio_correction();
 CREATE TRIGGER totals BEFORE DELETE ON tasks FOR EACH ROW WHEN (old.kind = 'finalize'::text) EXECUTE FUNCTION total_deleted_task();
 
 create table totals (
@@ -1268,6 +1271,7 @@ create table video_versions (
     needs_repair boolean not null default false,
     replaced_at timestamp with time zone,
     audience text,
+    audio_correction jsonb,
     PRIMARY KEY (video_id, version),
     FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE
 );
@@ -1661,6 +1665,21 @@ begin
     end if;
 end $function$;
 
+CREATE OR REPLACE FUNCTION public.inherit_audio_correction()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+declare
+    latest jsonb := (
+        select audio_correction from video_versions where video_id = new.video_id and source_key is not distinct from new.source_key
+        order by version desc limit 1);
+begin
+    if new.audio_correction is null or (new.audio_correction = '{}' and latest is null) then
+        new.audio_correction := latest;
+    end if;
+    return new;
+end $function$;
+
 CREATE OR REPLACE FUNCTION public.keep_playlist_entries()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -1682,6 +1701,17 @@ AS $function$
 begin
     update video_usage set due = now() where video_id = old.video_id and exists (select from videos where id = old.video_id);
     return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION public.need_audio_correction()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    if exists (select from jobs where id = new.job_id and audio_correction is not null) then
+        new.needs := new.needs || 'feature:audio-correction'::text;
+    end if;
+    return new;
 end $function$;
 
 CREATE OR REPLACE FUNCTION public.note_missing_copy()

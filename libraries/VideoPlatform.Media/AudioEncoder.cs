@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using VideoPlatform.Media.AudioFaults;
 using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Ffmpeg;
 using VideoPlatform.Media.Planning;
@@ -103,6 +104,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
             {
                 Tracks = [.. result.Tracks.Zip(plan.Audio, (part, track) => part with { Name = track.Name })],
                 Damaged = Damaged(plan, messages),
+                Levels = result.Levels?.Zip(plan.Audio, (levels, track) => levels with { Name = track.Name }).ToList(),
             };
         }
         finally
@@ -150,7 +152,14 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
             // Both must end before the folders are removed. If ffmpeg fails, that also explains why its output is incomplete.
             await Task.WhenAll(encoding, splitting).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             var messages = await encoding;
-            return new AudioResult { Tracks = await splitting, Damaged = Damaged(plan, messages) };
+            return new AudioResult
+            {
+                Tracks = await splitting,
+                Damaged = Damaged(plan, messages),
+                Levels = plan.Settings.MeasuresAudio
+                    ? await Task.WhenAll(plan.Audio.Select(track => LevelMeter.ReadAsync(track, workDir, ct)))
+                    : null,
+            };
         }
         finally
         {

@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Media;
+using VideoPlatform.Media.AudioFaults;
 
 namespace VideoPlatform.Media;
 
@@ -45,7 +46,9 @@ public static class MediaFinalizer
                 : null,
         };
         var report = new Conformance(plan, ordered).Check(video, sound, audio?.Damaged ?? [], catalogue);
-        return new FinalizedMedia(catalogue, SourceComparer.Complete(report, plan, catalogue));
+        report = SourceComparer.Complete(report, plan, catalogue);
+        var faults = CorrectedAudio.Warnings(plan.Settings.AudioCorrection, audio?.Levels ?? []);
+        return new FinalizedMedia(catalogue, report with { Warnings = [.. report.Warnings!, .. faults] });
     }
 
     private static MediaFile? ChoosePoster(List<ChunkResult> chunks)

@@ -134,6 +134,9 @@ public sealed record SourceInfo(
     /// <summary>Set when the version is finished.</summary>
     public IReadOnlyList<MediaWarning>? Warnings { get; init; }
 
+    /// <summary>Set when the version is finished, if all its audio was measured.</summary>
+    public IReadOnlyList<TrackLevels>? Levels { get; init; }
+
     /// <summary>In source time; <see langword="null"/> if the file has none.</summary>
     public IReadOnlyList<VideoChapter>? Chapters { get; init; }
 
@@ -423,6 +426,9 @@ public sealed record AudioTrackPlan(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public double GainDb { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public PhaseFix PhaseFix { get; init; }
+
     /// <summary>Set if the source has a stream for each speaker.</summary>
     public IReadOnlyList<AudioInput>? Parts { get; init; }
 
@@ -431,6 +437,14 @@ public sealed record AudioTrackPlan(
 
 /// <param name="Speaker">ffmpeg's name, such as <c>FL</c>, or <see langword="null"/> if the stream is a whole track.</param>
 public sealed record AudioInput(int StreamIndex, string? Speaker);
+
+/// <summary>What keeps two channels from cancelling each other.</summary>
+public enum PhaseFix
+{
+    None,
+    InvertRight,
+    LeftOnly,
+}
 
 public enum ChannelMix
 {

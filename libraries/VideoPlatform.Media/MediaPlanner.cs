@@ -1,4 +1,5 @@
 using FFMpegCore;
+using VideoPlatform.Media.AudioFaults;
 using VideoPlatform.Media.Copying;
 using VideoPlatform.Media.Ffmpeg;
 using VideoPlatform.Media.Planning;
@@ -116,7 +117,8 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             {
                 await PictureSamples.ReadAsync(prober, path, original, seconds, ct); // its refusal names the codec, unlike the muxer's
             }
-            var lacksTimes = Normalizer.MayLackTimes(original) && (await PictureSamples.ReadAsync(prober, path, original, seconds, ct)).IsReordered;
+            var lacksTimes =
+                Normalizer.MayLackTimes(original) && (await PictureSamples.ReadAsync(prober, path, original, seconds, ct)).IsReordered;
             source.AdmitCopies?.Invoke(Normalizer.CopiesOf(original) * source.Bytes);
             var normalizer = new Normalizer(ffmpeg, settings);
             normalized = await normalizer.RemuxAsync(path, original, header, lacksTimes, widening, workDir, scratchDir, ct);
@@ -154,7 +156,13 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         return copied is null ? plan : copying with { Copied = copied };
     }
 
-    private static async Task<PictureSamples?> SampleAsync(SourceProbe prober, string path, IMediaAnalysis probe, double seconds, CancellationToken ct)
+    private static async Task<PictureSamples?> SampleAsync(
+        SourceProbe prober,
+        string path,
+        IMediaAnalysis probe,
+        double seconds,
+        CancellationToken ct
+    )
     {
         var samples = probe.Video is null ? null : await PictureSamples.ReadAsync(prober, path, probe, seconds, ct);
         return samples is { HasCaptions: false } && probe.Video?.CodecName is "h264" or "hevc"
@@ -205,7 +213,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var (original, _, probe, _, index) = source;
         var stream = index.Frames is null ? null : original.Video;
         var origin = Origin(index, probe.Audio);
-        var audio = AudioPlanner.Plan(source, origin, settings);
+        var audio = CorrectedAudio.Plan(AudioPlanner.Plan(source, origin, settings), settings.AudioCorrection);
         if (stream is null && audio.Count == 0)
         {
             throw new MediaUnusableException("Not a video: the file contains neither picture nor sound.");

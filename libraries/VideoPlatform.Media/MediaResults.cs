@@ -36,6 +36,9 @@ public sealed record AudioResult
     /// <summary>Names of tracks that could not be decoded completely. The missing parts are silent.</summary>
     public IReadOnlyList<string> Damaged { get; init; } = [];
 
+    /// <summary>In the plan's order. <see langword="null"/> if they were not measured, as by a worker of an earlier release.</summary>
+    public IReadOnlyList<TrackLevels>? Levels { get; init; }
+
     /// <summary>Unsegmented tracks in the plan's order, with times on the encoders' clock (see OutputClock).</summary>
     public IReadOnlyList<MediaFile> Whole { get; init; } = [];
 
@@ -48,6 +51,9 @@ public sealed record AudioResult
         {
             Tracks = [.. parts[0].Tracks.Select((_, track) => TrackPart.Join([.. parts.Select(part => part.Tracks[track])]))],
             Damaged = [.. parts.SelectMany(part => part.Damaged ?? []).Distinct()],
+            Levels = parts
+                .Select(part => part.Levels)
+                .Aggregate((sum, next) => sum is null || next is null ? null : [.. sum.Zip(next, (one, other) => one.Add(other))]),
         };
 }
 

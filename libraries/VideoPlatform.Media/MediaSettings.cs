@@ -36,6 +36,12 @@ public sealed record MediaSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public SourceRange Range { get; init; }
 
+    public AudioCorrection? AudioCorrection { get; init; }
+
+    /// <summary>Whether audio tasks also measure <see cref="TrackLevels"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool MeasuresAudio { get; init; }
+
     internal bool Trims => Range != SourceRange.Whole;
 
     internal long SkippedTicks => (long)Math.Round(Range.Start * VideoPlan.Timescale);
@@ -131,6 +137,7 @@ public sealed record MediaSettings
             DropsRungs = !namesRungs,
             CopiesVideo = true,
             PrimesAudio = true,
+            MeasuresAudio = true,
         };
 }
 

@@ -13,6 +13,8 @@ internal static class WarningCodes
     public const string Spherical = "spherical_left_out";
     public const string Stereoscopic = "stereoscopic_left_out";
     public const string SpatialAudio = "spatial_audio_left_out";
+    public const string SilentTrack = "default_audio_silent";
+    public const string OppositePhase = "audio_channels_cancel";
     public const string Crop = "crop_ignored";
     public const string Speed = "speed_ignored";
     public const string Rotation = "rotation_ignored";

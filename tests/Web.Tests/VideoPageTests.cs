@@ -42,6 +42,26 @@ public sealed class VideoPageTests(Site site) : IClassFixture<Site>
         Assert.Contains("No decoder for &lt;b&gt;.", html, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(null, "Correct the audio")]
+    [InlineData("processing", "The audio is being corrected.")]
+    [InlineData("failed", "The audio could not be corrected.")]
+    public async Task An_audio_fault_has_a_button_unless_it_is_being_corrected(string? status, string text)
+    {
+        var pending = $$"""
+            {"version":2,"status":"{{status}}","start":0,"audio_corrected":true,"job":{"id":"{{JobId}}","video_id":"{{Fixtures.Id}}",
+            "kind":"ingest","status":"{{status}}","priority":5,"progress":40,"created_at":"2026-12-20T10:00:00Z"} },
+            """;
+        site.Answer(Api, 200, Fixtures.Video[..^1] + ""","warnings":[{"code":"audio_channels_cancel","message":"They cancel."}]}""");
+        site.Answer($"{Api}/versions", 200, $$"""{"versions":[{{(status is null ? "" : pending)}}{"version":1,"status":"current"}]}""");
+
+        var (_, html, _) = await site.OpenAsync(Page);
+
+        Assert.Contains("They cancel.", html, StringComparison.Ordinal);
+        Assert.Contains(text, html, StringComparison.Ordinal);
+        Assert.Equal(status != "processing", html.Contains($"/web{Page}/audio-correction", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_running_job_shows_how_far_each_of_its_tasks_is()
     {

@@ -13,6 +13,7 @@ RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or se
     VideoCommands.Show(),
     VideoCommands.Edit(),
     TrimCommand.Define(),
+    CorrectAudioCommand.Define(),
     VideoCommands.Delete(),
     VideoCommands.Restore(),
     AudioDescriptionCommands.All(),

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Transitions;
 
@@ -22,7 +21,7 @@ public sealed record NewJob(
     public const int DefaultPriority = 5;
 
     /// <summary>Why it makes a later version of a READY video, and of what. Other jobs read what the video serves.</summary>
-    internal (EditKind Kind, string? SourceKey, SourceRange Range)? Edit { get; init; }
+    internal (EditKind Kind, VersionContent Content)? Edit { get; init; }
 }
 
 /// <summary>A job, as shown to its owner.</summary>
@@ -307,9 +306,9 @@ public sealed class JobStore(LifecycleDatabase database)
             $"""
             with made as (
                 insert into jobs (id, video_id, kind, state, priority, version, config, request_key, trace_parent, is_idle, sends_webhooks,
-                    edit, source_key, range_start, range_end)
+                    edit, source_key, range_start, range_end, audio_correction)
                 select $1, $2, $3, $4, $5, $6, $7::jsonb, $8, $9, $13, $14,
-                    lower($16), coalesce($17, p.source_key), coalesce($18, p.range_start, 0), coalesce($19, p.range_end)
+                    lower($16), coalesce($17, p.source_key), coalesce($18, p.range_start, 0), coalesce($19, p.range_end), $20::jsonb
                 from videos v left join video_versions p on p.video_id = v.id and p.version = v.version and $16::text is null
                 where v.id = $2 returning *)
             insert into tasks (id, job_id, video_id, kind, ordinal, state, priority, job_sequence, owner, is_idle, needs)
@@ -333,9 +332,10 @@ public sealed class JobStore(LifecycleDatabase database)
                 job.Kind.SendsWebhooks,
                 job.Kind.Capability,
                 job.Edit?.Kind.ToString(),
-                job.Edit?.SourceKey,
-                job.Edit?.Range.Start,
-                job.Edit?.Range.End,
+                job.Edit?.Content.SourceKey,
+                job.Edit?.Content.Range.Start,
+                job.Edit?.Content.Range.End,
+                job.Edit?.Content.Audio.ToJson(),
             ],
             ct
         );

@@ -4,7 +4,18 @@ using Lifecycle.Store.Objects;
 namespace Lifecycle.Store.Jobs;
 
 /// <param name="SourceKey"><see langword="null"/> for the first upload.</param>
-internal sealed record VersionContent(string? SourceKey, SourceRange Range);
+internal sealed record VersionContent(string? SourceKey, SourceRange Range, AudioCorrection Audio)
+{
+    /// <summary>SQL: the four columns that <see cref="Read"/> reads, of a version or a job.</summary>
+    public static string ColumnsOf(string row) => $"{row}.source_key, {row}.range_start, {row}.range_end, {row}.audio_correction";
+
+    public static VersionContent Read(NpgsqlDataReader row, int first) =>
+        new(
+            row.GetNullable<string>(first),
+            new(row.GetDouble(first + 1), row.GetNullable<double?>(first + 2)),
+            AudioCorrection.Parse(row.GetNullable<string>(first + 3))
+        );
+}
 
 /// <summary>The job of a version that can still be published: it is open, or it failed and can be replayed.</summary>
 internal sealed record PendingEdit(Guid JobId, int Version, EditKind Kind, bool IsOpen, VersionContent Content);
@@ -18,7 +29,7 @@ internal static class PendingEdits
     public static Task<PendingEdit?> FindAsync(LifecycleTransaction transaction, Guid videoId, CancellationToken ct) =>
         transaction.Connection.FirstAsync(
             $"""
-            select j.id, j.version, j.edit, j.state <> 'failed', j.source_key, j.range_start, j.range_end
+            select j.id, j.version, j.edit, j.state <> 'failed', {VersionContent.ColumnsOf("j")}
             from jobs j where j.video_id = $1 and {IsPendingSql} order by j.sequence desc
             """,
             [videoId],
@@ -27,7 +38,7 @@ internal static class PendingEdits
                 row.GetInt32(1),
                 EditKinds.Of(row.GetNullable<string>(2)),
                 row.GetBoolean(3),
-                new(row.GetNullable<string>(4), new(row.GetDouble(5), row.GetNullable<double?>(6)))
+                VersionContent.Read(row, 4)
             ),
             ct
         );

@@ -52,6 +52,9 @@ public sealed record ClaimedTask(
 
     public SourceRange Range { get; init; }
 
+    /// <summary><see langword="null"/> if the file never had one.</summary>
+    public AudioCorrection? AudioCorrection { get; init; }
+
     /// <summary>Why the job makes a later version of a READY video, or <see langword="null"/> if it does not.</summary>
     public EditKind? Edit { get; init; }
 
@@ -69,7 +72,7 @@ public sealed record ClaimedTask(
 
     internal const string Columns =
         "t.id, t.job_id, t.video_id, t.kind, t.ordinal, t.attempt, j.version, t.lease_token, j.trace_parent, "
-        + "j.kind, t.slots, j.source_key, j.range_start, j.range_end, j.edit";
+        + "j.kind, t.slots, j.source_key, j.range_start, j.range_end, j.edit, j.audio_correction";
 
     internal static ClaimedTask Map(NpgsqlDataReader row) =>
         new(
@@ -89,6 +92,7 @@ public sealed record ClaimedTask(
             SourceKey = row.GetNullable<string>(11) ?? ObjectKeys.Source(row.GetGuid(2)),
             Range = new(row.GetDouble(12), row.GetNullable<double?>(13)),
             Edit = row.IsDBNull(14) ? null : EditKinds.Of(row.GetString(14)),
+            AudioCorrection = row.IsDBNull(15) ? null : AudioCorrection.Parse(row.GetString(15)),
         };
 }
 
@@ -110,7 +114,8 @@ public sealed record ClaimRoom(int Free, int Slots, int MaxJobs)
     public IReadOnlyList<TaskKind> Extra { get; init; } = [];
 
     /// <summary>Lists what a worker of this version can do. It claims a task only if the list has all that the task needs.</summary>
-    internal static string[] CapabilitiesOf(IEnumerable<string> encoders) => [.. JobKind.All.Select(kind => kind.Capability), .. WorkerFeatures.All, .. encoders];
+    internal static string[] CapabilitiesOf(IEnumerable<string> encoders) =>
+        [.. JobKind.All.Select(kind => kind.Capability), .. WorkerFeatures.All, .. encoders];
 }
 
 public enum HeartbeatResponse
@@ -263,10 +268,10 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
                 {
                     Slots = candidate.Slots,
                     Priority = job.Priority,
-                    Waited = row.GetTimeSpan(15),
-                    WantedTracks = row.GetNullable<string[]>(16) ?? [],
-                    IsAwaited = row.GetBoolean(17),
-                    EarlierOutput = row.GetNullable<string>(18),
+                    Waited = row.GetTimeSpan(16),
+                    WantedTracks = row.GetNullable<string[]>(17) ?? [],
+                    IsAwaited = row.GetBoolean(18),
+                    EarlierOutput = row.GetNullable<string>(19),
                 },
             ct
         );

@@ -11,12 +11,17 @@ public sealed record BaseVersion(FinishedVersion Documents, SourceRange Range);
 /// <summary>Finds the version whose encoded frames a new one reuses (ADR 67).</summary>
 public sealed class BaseVersions(LifecycleDatabase database)
 {
-    /// <returns><see langword="null"/> if the job has none, or it was removed.</returns>
+    /// <summary>SQL: whether version <c>p</c> has the audio samples of job <c>j</c>. Which track is the default does not matter.</summary>
+    private const string HasSameSamples =
+        "coalesce(p.audio_correction, '{}') - 'defaultTrack' = coalesce(j.audio_correction, '{}') - 'defaultTrack'";
+
+    /// <returns><see langword="null"/> if the job has none, or it was removed, or 1.0.0 has chosen one with other audio.</returns>
     public Task<BaseVersion?> FindAsync(Guid jobId, CancellationToken ct) =>
         database.Source.FirstAsync(
             $"""
             select p.catalogue::text, p.conformance::text, p.media::text, {ServedRange.Columns}
-            from jobs j join video_versions p on p.video_id = j.video_id and p.version = j.base_version where j.id = $1
+            from jobs j join video_versions p on p.video_id = j.video_id and p.version = j.base_version
+            where j.id = $1 and {HasSameSamples}
             """,
             [jobId],
             row => new BaseVersion(new(row.GetString(0), row.GetString(1), row.GetString(2)), ServedRange.Read(row, 3)),
@@ -40,7 +45,8 @@ public sealed class BaseVersions(LifecycleDatabase database)
             update jobs j set base_version = (
                 select version from (
                     select *, catalogue -> 'optimization' -> 'loudness' as loudness from video_versions p
-                    where p.video_id = j.video_id and (p.version = $2 or p.played_until is not null) and {Covers("p", "j")}) p
+                    where p.video_id = j.video_id and (p.version = $2 or p.played_until is not null) and {Covers("p", "j")}
+                        and {HasSameSamples}) p
                 order by loudness is distinct from first_value(loudness) over (order by version desc), not {Covers("j", "p")},
                     p.range_start, p.range_end desc, version desc limit 1)
             where j.id = $1

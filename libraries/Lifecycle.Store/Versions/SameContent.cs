@@ -1,4 +1,3 @@
-using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;
 
 namespace Lifecycle.Store.Versions;
@@ -16,7 +15,7 @@ internal static class SameContent
     /// <summary>SQL: the owner's last choice for video <c>v</c>.</summary>
     private const string Normalizes = "(select normalizes from optimizations where video_id = v.id order by version desc limit 1)";
 
-    /// <summary>Starts a version with the served file and range.</summary>
+    /// <summary>Starts a version with the served file, range and audio.</summary>
     /// <returns>Its job.</returns>
     public static async Task<Guid> StartAsync(
         LifecycleTransaction transaction,
@@ -27,9 +26,9 @@ internal static class SameContent
     )
     {
         var content = await transaction.Connection.FirstAsync(
-            $"select p.source_key, {ServedRange.Columns} from video_versions p where p.video_id = $1 and p.version = $2",
+            $"select {VersionContent.ColumnsOf("p")} from video_versions p where p.video_id = $1 and p.version = $2",
             [video.Id, video.Version],
-            row => new VersionContent(row.GetNullable<string>(0), ServedRange.Read(row, 1)),
+            row => VersionContent.Read(row, 0),
             ct
         );
         var jobId = await VersionJobs.StartAsync(transaction, video, kind, content!, ct, job);

@@ -36,7 +36,7 @@ internal static class VersionJobs
             ct
         );
         job ??= new(JobKind.Ingest, 0);
-        job = job with { Version = version, Edit = (kind, content.SourceKey, content.Range) };
+        job = job with { Version = version, Edit = (kind, content) };
         var jobId = await JobStore.InsertAsync(transaction, video, JobTrigger.Created, job, ct);
         if (kind is not (EditKind.Optimize or EditKind.Encode))
         {
@@ -99,7 +99,7 @@ internal static class VersionJobs
             ],
             ct
         );
-        var jobId = await StartAsync(transaction, video, EditKind.Replace, new(key, SourceRange.Whole), ct);
+        var jobId = await StartAsync(transaction, video, EditKind.Replace, new(key, SourceRange.Whole, AudioCorrection.None), ct);
         await transaction.Connection.ExecuteAsync(
             "update jobs set removes_older = (select removes_older from videos where id = $2) where id = $1",
             [jobId, upload.Id],

@@ -36,7 +36,8 @@ public sealed record VersionDetails(
     double? SourceSeconds,
     DateTimeOffset CreatedAt,
     DateTimeOffset? PlayedUntil,
-    Guid? JobId
+    Guid? JobId,
+    bool CorrectsAudio
 );
 
 /// <summary>Lists, starts and removes the versions of READY videos.</summary>
@@ -54,9 +55,10 @@ public sealed class VersionStore(LifecycleDatabase database)
             $"""
             select a.*, coalesce(s.file_name, v.file_name) from videos v cross join lateral (
                 select p.version, p.range_start, p.range_end, (p.catalogue ->> 'durationSeconds')::float8, {SourceSeconds},
-                    p.created_at, p.played_until, null::uuid, p.source_key
+                    p.created_at, p.played_until, null::uuid, p.source_key, p.audio_correction
                 from video_versions p where p.video_id = v.id and (p.version = v.version or p.played_until is not null)
-                union all select j.version, j.range_start, j.range_end, null, null, j.created_at, null, j.id, j.source_key
+                union all select j.version, j.range_start, j.range_end, null, null, j.created_at, null, j.id,
+                    j.source_key, j.audio_correction
                 from jobs j where j.video_id = v.id and {PendingEdits.IsPendingSql}) a
             left join video_sources s on s.video_id = v.id and s.source_key is not distinct from a.source_key
             where v.id = $1 order by a.version desc
@@ -64,13 +66,14 @@ public sealed class VersionStore(LifecycleDatabase database)
             [videoId],
             row => new VersionDetails(
                 row.GetInt32(0),
-                row.GetNullable<string>(9),
+                row.GetNullable<string>(10),
                 ServedRange.Read(row, 1),
                 row.GetNullable<double?>(3),
                 row.GetNullable<double?>(4),
                 row.GetFieldValue<DateTimeOffset>(5),
                 row.GetNullable<DateTimeOffset?>(6),
-                row.GetNullable<Guid?>(7)
+                row.GetNullable<Guid?>(7),
+                AudioCorrection.Parse(row.GetNullable<string>(9)) != AudioCorrection.None
             ),
             ct
         );
@@ -89,7 +92,7 @@ public sealed class VersionStore(LifecycleDatabase database)
     public Task<EditOutcome> TrimAsync(Guid videoId, SourceRange range, bool removesOlder, CancellationToken ct) =>
         EditAsync(videoId, null, range, removesOlder, ct);
 
-    /// <summary>Publishes the file and range of a replaced version again, under a new number.</summary>
+    /// <summary>Publishes the file, range and audio of a replaced version again, under a new number.</summary>
     /// <exception cref="StorageQuotaException">The account has no room.</exception>
     public Task<EditOutcome> RestoreAsync(Guid videoId, int version, CancellationToken ct) =>
         EditAsync(videoId, version, null, removesOlder: false, ct);
@@ -196,6 +199,11 @@ public sealed class VersionStore(LifecycleDatabase database)
 
         var kind = wanted.SourceKey == served.Content.SourceKey ? EditKind.Trim : EditKind.Replace;
         var open = await PendingEdits.FindAsync(transaction, videoId, ct) is { IsOpen: true } pending ? pending : null;
+        if (trim is not null && open is not null && open.Content.SourceKey == wanted.SourceKey)
+        {
+            wanted = wanted with { Audio = open.Content.Audio }; // a trim keeps a correction that is still being made
+        }
+
         var isBeingMade = open?.Content == wanted;
         if (isBeingMade ? !removesOlder : open?.Kind > kind)
         {
@@ -249,11 +257,11 @@ public sealed class VersionStore(LifecycleDatabase database)
     private static Task<Found?> FindAsync(LifecycleTransaction transaction, LockedVideo video, int version, CancellationToken ct) =>
         transaction.Connection.FirstAsync(
             $"""
-            select p.source_key, {ServedRange.Columns}, {SourceSeconds} from video_versions p
+            select {VersionContent.ColumnsOf("p")}, {SourceSeconds} from video_versions p
             where p.video_id = $1 and p.version = $2 and (p.version = $3 or p.played_until is not null)
             """,
             [video.Id, version, video.Version],
-            row => new Found(new(row.GetNullable<string>(0), ServedRange.Read(row, 1)), row.GetDouble(3)),
+            row => new Found(VersionContent.Read(row, 0), row.GetDouble(4)),
             ct
         );
 

@@ -22,7 +22,8 @@ internal static class VersionSwitch
                 update video_versions set played_until = now() + make_interval(secs => (catalogue ->> 'durationSeconds')::float8),
                     replaced_at = clock_timestamp(), audience = (select privacy from videos where id = $1)
                 where video_id = $1 and version = $2)
-            update video_versions p set source_key = j.source_key, range_start = j.range_start, range_end = j.range_end
+            update video_versions p
+            set source_key = j.source_key, range_start = j.range_start, range_end = j.range_end, audio_correction = j.audio_correction
             from jobs j where j.id = $3 and p.video_id = $1 and p.version = j.version
             """,
             [video.Id, video.Version, jobId],

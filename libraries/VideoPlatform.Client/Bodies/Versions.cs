@@ -13,6 +13,8 @@ public sealed record VersionInfo(
     Job? Job
 )
 {
+    public bool AudioCorrected { get; init; }
+
     [JsonIgnore]
     public bool IsTrimmed => Start > 0 || End is not null;
 }

@@ -82,7 +82,12 @@ public sealed record Video
 
 public sealed record Rendition(string Name, int? Width, int? Height, long? Bitrate);
 
-public sealed record VideoWarning(string Code, string Message);
+public sealed record VideoWarning(string Code, string Message)
+{
+    /// <summary>Whether <see cref="VideoPlatformClient.CorrectAudioAsync"/> corrects its cause.</summary>
+    [JsonIgnore]
+    public bool IsCorrectable => Code is "default_audio_silent" or "audio_channels_cancel";
+}
 
 public sealed record Playback(string Hls, string? Watch, string? Embed, string? Dash = null, string? Mp4 = null);
 

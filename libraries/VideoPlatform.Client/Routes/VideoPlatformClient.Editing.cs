@@ -128,6 +128,14 @@ public sealed partial class VideoPlatformClient
 
     public Task UndoTrimAsync(Guid videoId, CancellationToken ct = default) => RunAsync(new(Delete, $"/api/v1/videos/{videoId}/trim"), ct);
 
+    /// <summary>Starts a version without the faults that <see cref="VideoWarning.IsCorrectable"/> marks, if the video has any.</summary>
+    public Task<IReadOnlyList<VersionInfo>> CorrectAudioAsync(Guid videoId, CancellationToken ct = default) =>
+        ListAsync<VersionInfo>(new(Put, $"/api/v1/videos/{videoId}/audio-correction"), "versions", ct);
+
+    /// <summary>Starts a version with the audio as the file has it, if it is corrected.</summary>
+    public Task<IReadOnlyList<VersionInfo>> UndoAudioCorrectionAsync(Guid videoId, CancellationToken ct = default) =>
+        ListAsync<VersionInfo>(new(Delete, $"/api/v1/videos/{videoId}/audio-correction"), "versions", ct);
+
     public Task<IReadOnlyList<VersionInfo>> ListVersionsAsync(Guid videoId, CancellationToken ct = default) =>
         ListAsync<VersionInfo>(new(Get, $"/api/v1/videos/{videoId}/versions"), "versions", ct);
 

@@ -40,6 +40,9 @@ public sealed record VersionBody(
     JobBody? Job
 )
 {
+    /// <summary>Whether its audio is corrected. Absent if not.</summary>
+    public bool? AudioCorrected { get; init; }
+
     internal static VersionBody Of(VersionDetails version, JobBody? job, TimeSpan grace) =>
         new(
             version.Version,
@@ -55,7 +58,10 @@ public sealed record VersionBody(
             version.CreatedAt,
             version.PlayedUntil + grace,
             job
-        );
+        )
+        {
+            AudioCorrected = version.CorrectsAudio ? true : null,
+        };
 
     private static double? Rounded(double? seconds) => seconds is { } known ? Math.Round(known, 3) : null;
 }

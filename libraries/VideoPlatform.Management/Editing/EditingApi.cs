@@ -32,6 +32,7 @@ public static class EditingApi
         services
             .AddBodies(EditJson.Default)
             .AddSingleton<VersionStore>()
+            .AddSingleton<AudioCorrections>()
             .AddSingleton<RepairJobs>()
             .AddSingleton<PosterStore>()
             .AddSingleton<PosterEncoder>()
@@ -47,7 +48,7 @@ public static class EditingApi
     {
         var tagged = routes.Tagged(
             "Editing",
-            "Trim a video or choose its poster. To replace its file, create an upload token with `replaces`."
+            "Trim a video, correct its audio or choose its poster. To replace its file, create an upload token with `replaces`."
         );
         var video = tagged.MapGroup("/api/v1/videos/{videoId}").RequireAuthorization();
         VersionRoutes.Map(video);

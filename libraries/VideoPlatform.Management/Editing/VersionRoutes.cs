@@ -8,13 +8,13 @@ using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Editing;
 
-/// <summary>A video's <c>/trim</c> and <c>/versions</c>. Every route responds with the list of versions.</summary>
-internal sealed class VersionRoutes(VersionStore versions, JobStore jobs, IOptions<VideoOptions> options)
+/// <summary>A video's <c>/trim</c>, <c>/audio-correction</c> and <c>/versions</c>. All respond with the list of versions.</summary>
+internal sealed class VersionRoutes(VersionStore versions, AudioCorrections corrections, JobStore jobs, IOptions<VideoOptions> options)
 {
     private const string Started = "The versions. The first is being made, unless the video is already as requested.";
     private const string ListExample = """
         {"versions":[{"version":2,"status":"current","filename":"talk.mp4","start":12.5,"end":600,"duration":587.5,
-        "source_duration":640,"created_at":"2025-01-17T10:30:00Z"}]}
+        "source_duration":640,"created_at":"2025-01-17T10:30:00Z","audio_corrected":true}]}
         """;
 
     public static void Map(RouteGroupBuilder video)
@@ -41,8 +41,22 @@ internal sealed class VersionRoutes(VersionStore versions, JobStore jobs, IOptio
             .Returns<VersionsBody>(202, Started, ListExample)
             .Fails([Problems.Forbidden, .. refusals]);
         video
+            .MapPut("/audio-correction", CorrectAudioAsync)
+            .AllowEditors()
+            .Describe("correctAudio", "Correct a silent default track, and channels that cancel each other")
+            .Note("It corrects what the warnings `default_audio_silent` and `audio_channels_cancel` report. The file is not changed.")
+            .Returns<VersionsBody>(202, Started, ListExample)
+            .Fails(refusals);
+        video
+            .MapDelete("/audio-correction", UndoAudioCorrectionAsync)
+            .RefuseViewers()
+            .AllowEditors()
+            .Describe("undoAudioCorrection", "Play the audio as the file has it again")
+            .Returns<VersionsBody>(202, Started, ListExample)
+            .Fails([Problems.Forbidden, .. refusals]);
+        video
             .MapPost("/versions/{version}/restore", RestoreAsync)
-            .Describe("restoreVersion", "Publish the file and trim of a replaced version again")
+            .Describe("restoreVersion", "Publish the file, trim and audio of a replaced version again")
             .Returns<VersionsBody>(202, Started, ListExample)
             .Fails(refusals);
         video
@@ -75,6 +89,12 @@ internal sealed class VersionRoutes(VersionStore versions, JobStore jobs, IOptio
             ct
         );
 
+    private static Task<IResult> CorrectAudioAsync(ManagedVideo managed, VersionRoutes routes, CancellationToken ct) =>
+        routes.SetAudioAsync(managed, corrects: true, ct);
+
+    private static Task<IResult> UndoAudioCorrectionAsync(ManagedVideo managed, VersionRoutes routes, CancellationToken ct) =>
+        routes.SetAudioAsync(managed, corrects: false, ct);
+
     private static Task<IResult> RestoreAsync(ManagedVideo managed, string version, VersionRoutes routes, CancellationToken ct) =>
         routes.RunAsync(
             managed,
@@ -96,6 +116,9 @@ internal sealed class VersionRoutes(VersionStore versions, JobStore jobs, IOptio
 
     private static int NumberOf(string version) =>
         int.TryParse(version, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
+
+    private Task<IResult> SetAudioAsync(ManagedVideo managed, bool corrects, CancellationToken ct) =>
+        RunAsync(managed, Status202Accepted, async (_, video) => (await corrections.SetAsync(video.Id, corrects, ct)).Refusal(), ct);
 
     private async Task<IResult> RunAsync(
         ManagedVideo managed,

@@ -1,3 +1,4 @@
+using VideoPlatform.Media.AudioFaults;
 using VideoPlatform.Media.Ffmpeg;
 
 namespace VideoPlatform.Media.Encoders;
@@ -101,12 +102,21 @@ internal static class AudioArguments
 
     private static string Gain(AudioTrackPlan track) => track.GainDb == 0 ? "" : $",volume={track.GainDb}dB";
 
+    private static string Phase(AudioTrackPlan track) =>
+        track.PhaseFix switch
+        {
+            PhaseFix.InvertRight => ",pan=stereo|c0=c0|c1=-1*c1",
+            PhaseFix.LeftOnly => ",pan=stereo|c0=c0|c1=c0",
+            _ => "",
+        };
+
     private static int ChannelsOf(AudioTrackPlan track) => track.Parts is null ? track.Channels : 1;
 
     private static IEnumerable<string> Track(MediaPlan plan, AudioTrackPlan track, AudioPart part) =>
         [
             "-filter_complex",
-            $"{Filters(plan, track, part)}{Gain(track)}[{track.Name}]",
+            $"{Filters(plan, track, part)}{Phase(track)}{Gain(track)}"
+                + (plan.Settings.MeasuresAudio ? LevelMeter.Branch(track) : $"[{track.Name}]"),
             "-map",
             $"[{track.Name}]",
             .. EncoderProfile.Audio(plan.Settings.AudioCodec, track.Kbps),

@@ -21,7 +21,8 @@ internal static partial class AudioPlanner
         {
             var read = source.Probe.AudioStreams.First(stream => stream.Index == source.IndexOf(streams[0].Index));
             var channels = streams is [{ Channels: 1 } only] && !source.Widening.Contains(only.Index) ? 1 : 2;
-            var language = source.Header.Tracks.GetValueOrDefault(streams[0].Index)?.LacksLanguage == true ? null : Tag(streams[0], "language");
+            var language =
+                source.Header.Tracks.GetValueOrDefault(streams[0].Index)?.LacksLanguage == true ? null : Tag(streams[0], "language");
             return new(
                 read.Index,
                 $"audio-{i + 1}",

@@ -11,7 +11,13 @@ internal static class AudioSamples
     private const int MinFrames = 2;
 
     /// <returns>The indexes of such streams. An MP4 is trusted, because it can be planned before its audio is fetched.</returns>
-    public static async Task<IReadOnlyList<int>> WideningAsync(SourceProbe prober, string path, IMediaAnalysis probe, double seconds, CancellationToken ct)
+    public static async Task<IReadOnlyList<int>> WideningAsync(
+        SourceProbe prober,
+        string path,
+        IMediaAnalysis probe,
+        double seconds,
+        CancellationToken ct
+    )
     {
         // With these codecs, each frame declares its channels.
         var wideFrames = probe

@@ -155,7 +155,7 @@ internal static class PacketIndex
     }
 }
 
-/// <summary>Which frames of a WebM file have alpha beside them. Chromium declares alpha for every recording, and adds it as needed.</summary>
+/// <summary>Which frames of a WebM file have alpha. Chromium declares it for every recording, and adds it as needed.</summary>
 internal enum AlphaFrames
 {
     None,

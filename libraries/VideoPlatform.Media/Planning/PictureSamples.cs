@@ -58,7 +58,9 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
         IMediaAnalysis probe,
         double seconds,
         CancellationToken ct
-    ) => await ReadAsync(prober, path, probe.Demuxer, probe.Video!.Index, Starts(probe.StartSeconds, seconds), ct) ?? throw probe.Undecodable();
+    ) =>
+        await ReadAsync(prober, path, probe.Demuxer, probe.Video!.Index, Starts(probe.StartSeconds, seconds), ct)
+        ?? throw probe.Undecodable();
 
     /// <summary>Fetches and reads the pictures that an index points to. This needs no probe, so it can run beside one.</summary>
     /// <returns><see langword="null"/> if no frame can be decoded.</returns>

@@ -25,7 +25,7 @@ internal sealed record TrackHeader(string Codec, bool IsCropped, IReadOnlyList<E
     /// <summary>Whether the codec's parameters change within the track, as in joined files.</summary>
     public bool HasSeveralDescriptions { get; init; }
 
-    /// <summary>Whether a browser wrote it without a language. ffmpeg then reports Matroska's default, English, which other writers mean.</summary>
+    /// <summary>Whether a browser wrote it without a language. Unlike other writers, it does not mean Matroska's default.</summary>
     public bool LacksLanguage { get; init; }
 
     /// <summary>The duration of the last sample in an MP4, in the track's time base.</summary>

@@ -91,6 +91,8 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
             { "DELETE", "/api/v1/videos/{videoId}/poster" },
             { "GET", "/api/v1/videos/{videoId}/optimization" },
             { "POST", "/api/v1/videos/{videoId}/optimization" },
+            { "PUT", "/api/v1/videos/{videoId}/audio-correction" },
+            { "DELETE", "/api/v1/videos/{videoId}/audio-correction" },
             { "PUT", "/api/v1/videos/{videoId}/trim" },
             { "DELETE", "/api/v1/videos/{videoId}/trim" },
             { "GET", "/api/v1/videos/{videoId}/trim/cues" },

@@ -3,7 +3,7 @@ using static Media.Tests.Kinds.Clips;
 
 namespace Media.Tests.Kinds;
 
-/// <summary>Files as MediaRecorder writes them: in full range, with a key frame at each new size, and alpha only where a frame has it.</summary>
+/// <summary>Files as MediaRecorder writes them: in full range, with a key frame at each new size, and alpha only where needed.</summary>
 public sealed class BrowserRecordingTests
 {
     private const string Vp8 = "-c:v libvpx -auto-alt-ref 0 -deadline realtime -b:v 1M";
@@ -106,7 +106,8 @@ public sealed class BrowserRecordingTests
         {
             const string Square = "255*lt(abs(X-W/2),H/4)*lt(abs(Y-H/2),H/4)";
             var picture =
-                $"color=s=16x16:r=10,scale={part.Width}:{part.Height},setsar=1,format=gbrap,geq=r='{Square}':g=255:b='{Square}':a='{Square}',"
+                $"color=s=16x16:r=10,scale={part.Width}:{part.Height},setsar=1,format=gbrap,"
+                + $"geq=r='{Square}':g=255:b='{Square}':a='{Square}',"
                 + $"scale=out_range=pc,format={(part.IsTransparent ? "yuva420p" : "yuv420p")}";
             var path = await MakeAsync("mkv", $"{codec} -color_range pc -frames:v {part.Count}", picture);
             list.Append($"file '{path}'\nduration {(part.Count * 100) + (part.StillSeconds * 1000)}ms\n");

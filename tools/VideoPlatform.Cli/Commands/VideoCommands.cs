@@ -107,6 +107,8 @@ internal static class VideoCommands
             ("visibility", video.Visibility),
             ("status", video.Status),
             ("reason", video.Reason),
+            ("warnings", string.Join(' ', video.Warnings.Select(each => each.Message))),
+            ("to correct", video.Warnings.Any(each => each.IsCorrectable) ? $"vp correct-audio {video.Id}" : null),
             ("file", video.Filename),
             ("bytes", video.Size),
             ("duration", DurationOf(video)),

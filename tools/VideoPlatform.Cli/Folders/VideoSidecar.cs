@@ -10,6 +10,7 @@ namespace VideoPlatform.Cli.Folders;
 /// <param name="EmbeddedCaptions">False if the subtitles within the file are not to be extracted.</param>
 /// <param name="AutomaticCaptions">The languages whose files come from speech recognition, and have not been checked.</param>
 /// <param name="AudioDescriptions">By language, the part of the file that each was made for.</param>
+/// <param name="CorrectAudio">Whether the faults that the platform finds in the audio are corrected.</param>
 internal sealed record VideoSidecar(
     string? Title = null,
     string? Description = null,
@@ -27,7 +28,8 @@ internal sealed record VideoSidecar(
     bool? EmbeddedCaptions = null,
     UntrimmedSidecar? Untrimmed = null,
     IReadOnlyList<string>? AutomaticCaptions = null,
-    IReadOnlyDictionary<string, SidecarTrim>? AudioDescriptions = null
+    IReadOnlyDictionary<string, SidecarTrim>? AudioDescriptions = null,
+    bool? CorrectAudio = null
 );
 
 /// <summary>What returns when a trim is undone, in the times of the whole file.</summary>

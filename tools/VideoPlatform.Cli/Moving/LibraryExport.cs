@@ -124,7 +124,8 @@ internal sealed class LibraryExport(VideoPlatformClient client, MoveReport repor
                 ? null
                 : await ReadUntrimmedAsync(video, tracks, versions.First(each => each.Status == "current").SourceDuration, ct),
             automatic.Count > 0 ? automatic : null,
-            await new AudioDescriptionMove(client, video.Id).ExportAsync(path, ct)
+            await new AudioDescriptionMove(client, video.Id).ExportAsync(path, ct),
+            versions.Any(each => each is { Status: "current", AudioCorrected: true }) ? true : null
         );
         await FolderJson.WriteAsync($"{path}.json", sidecar, ct);
         foreach (var track in tracks)

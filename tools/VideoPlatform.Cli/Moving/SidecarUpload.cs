@@ -87,6 +87,11 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
 
     private async Task SetFieldsAsync(VideoSidecar fields, CancellationToken ct)
     {
+        if (fields.CorrectAudio == true)
+        {
+            await CorrectAudioAsync(ct);
+        }
+
         if (fields.Trim is { } trim)
         {
             await TrimAsync(trim, ct);
@@ -131,6 +136,15 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
         {
             await client.UpdateVideoAsync(video.Id, edit, ct); // fails again if another field was the cause
             report.Note(file.Files.Path, $"Its original date was not kept. The platform said: {refusal.Message}");
+        }
+    }
+
+    private async Task CorrectAudioAsync(CancellationToken ct)
+    {
+        await report.Print.WithProgressAsync($"Processing {file.Filename}", _ => client.WaitForVideoAsync(video.Id, ct));
+        if ((await client.CorrectAudioAsync(video.Id, ct))[0] is { Status: "processing", Job: { Kind: "ingest" } job })
+        {
+            await report.Print.WithProgressAsync($"Correcting {file.Filename}", _ => client.WaitForJobAsync(job.Id, ct));
         }
     }
 
