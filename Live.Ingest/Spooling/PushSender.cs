@@ -9,6 +9,9 @@ namespace Live.Ingest.Spooling;
 /// </summary>
 internal sealed partial class PushSender(IOptions<IngestOptions> options, TimeProvider time, ILogger<PushSender> logger) : IDisposable
 {
+    /// <summary>In a row, so for a minute. A bad sector must not hold up the later pieces for ever. Its gap becomes a warning.</summary>
+    private const int MaxFailedReads = 60;
+
     private static readonly TimeSpan _interval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan _reportWithin = TimeSpan.FromSeconds(10);
 
@@ -75,11 +78,28 @@ internal sealed partial class PushSender(IOptions<IngestOptions> options, TimePr
 
     private async Task SendPiecesAsync(SpooledPush push, CancellationToken ct)
     {
+        var wasMissing = false;
         while (await push.Pieces.WaitToReadAsync(ct) && push.Pieces.TryPeek(out var piece))
         {
-            for (var attempt = 0; await SendAsync(push, piece, skipsUnreadable: attempt > 60, ct) is { } failure; attempt++)
+            for (int attempt = 0, failedReads = 0; ; attempt++)
             {
-                Log.Waiting(logger, attempt % 60 == 0 ? LogLevel.Warning : LogLevel.Debug, push.Ticket.Id, failure);
+                if (await SendAsync(push, piece, ct) is not { } failure)
+                {
+                    wasMissing = false;
+                    break;
+                }
+
+                // If the whole folder was deleted, each of its pieces must not take another minute.
+                failedReads = failure.IsUnreadable ? failedReads + 1 : 0;
+                if (failedReads > MaxFailedReads || (wasMissing && failure.IsMissing))
+                {
+                    Log.GivenUp(logger, push.Ticket.Id, piece.Index, piece.Start, failure.Reason);
+                    wasMissing = failure.IsMissing;
+                    break;
+                }
+
+                wasMissing = false;
+                Log.Waiting(logger, attempt % 60 == 0 ? LogLevel.Warning : LogLevel.Debug, push.Ticket.Id, failure.Reason);
                 await Task.Delay(_interval, time, ct);
             }
 
@@ -88,28 +108,32 @@ internal sealed partial class PushSender(IOptions<IngestOptions> options, TimePr
         }
     }
 
-    /// <param name="skipsUnreadable">A bad sector must not hold up the later pieces for ever. Its gap becomes a warning.</param>
     /// <returns>Why the piece must be sent again, if so.</returns>
-    private async Task<string?> SendAsync(SpooledPush push, SpoolPiece piece, bool skipsUnreadable, CancellationToken ct)
+    private async Task<Failure?> SendAsync(SpooledPush push, SpoolPiece piece, CancellationToken ct)
     {
         await _sending.WaitAsync(ct);
         var buffer = ArrayPool<byte>.Shared.Rent(piece.Bytes);
+        var wasRead = false;
         try
         {
-            if (PieceFormat.ToFlv(buffer.AsSpan(0, piece.Read(buffer))) is (> 0 and var bytes, var milliseconds))
+            var (bytes, milliseconds) = PieceFormat.ToFlv(buffer.AsSpan(0, piece.Read(buffer)));
+            wasRead = true;
+            if (bytes == 0)
             {
-                using ByteArrayContent content = new(buffer, 0, bytes);
-                var route = $"pieces?index={piece.Index}&start={piece.Start}&end={piece.Start + milliseconds}";
-                using var response = await PostAsync(push, route, content, ct);
-                response.EnsureSuccessStatusCode();
+                Log.GivenUp(logger, push.Ticket.Id, piece.Index, piece.Start, "Its file has no complete tag.");
+                return null;
             }
 
+            using ByteArrayContent content = new(buffer, 0, bytes);
+            var route = $"pieces?index={piece.Index}&start={piece.Start}&end={piece.Start + milliseconds}";
+            using var response = await PostAsync(push, route, content, ct);
+            response.EnsureSuccessStatusCode();
             return null;
         }
         catch (Exception exception) when (exception.IsFailedCall() || SpoolPiece.IsDiskFault(exception))
         {
             ct.ThrowIfCancellationRequested();
-            return skipsUnreadable && SpoolPiece.IsDiskFault(exception) ? null : push.ReasonOf(exception);
+            return new(push.ReasonOf(exception), !wasRead, exception is FileNotFoundException or DirectoryNotFoundException);
         }
         finally
         {
@@ -142,8 +166,13 @@ internal sealed partial class PushSender(IOptions<IngestOptions> options, TimePr
         return _http.PostAsync($"pushes/{route}", content, ct);
     }
 
+    private sealed record Failure(string Reason, bool IsUnreadable, bool IsMissing);
+
     private static partial class Log
     {
+        [LoggerMessage(LogLevel.Error, "Push {PushId}: piece {Index} at {StartMilliseconds} ms is unreadable, and is given up: {Reason}")]
+        public static partial void GivenUp(ILogger logger, Guid pushId, int index, long startMilliseconds, string reason);
+
         [LoggerMessage(LogLevel.Warning, "Push {PushId}: {Pieces} pieces are deleted, because their stream was removed or is closed")]
         public static partial void Discarded(ILogger logger, Guid pushId, int pieces);
 

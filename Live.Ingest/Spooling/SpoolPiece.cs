@@ -44,7 +44,7 @@ internal sealed class SpoolPiece(string folder, int index, long start, bool isIn
         Bytes += records.Length;
     }
 
-    /// <returns>The number of bytes that were read: none if the file is missing.</returns>
+    /// <returns>The number of bytes that were read.</returns>
     public int Read(Span<byte> buffer)
     {
         if (_memory is not null)
@@ -53,7 +53,7 @@ internal sealed class SpoolPiece(string folder, int index, long start, bool isIn
             return Bytes;
         }
 
-        using var file = File.Exists(FilePath) ? File.OpenRead(FilePath) : Stream.Null;
+        using var file = File.OpenRead(FilePath); // File.Exists would take any error for a missing file
         return file.ReadAtLeast(buffer[..Bytes], Bytes, throwOnEndOfStream: false);
     }
 
