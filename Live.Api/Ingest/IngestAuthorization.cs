@@ -29,22 +29,39 @@ internal sealed partial class IngestAuthorization(
     /// Checks the key and that the stream has an open session, then waits until a worker plays the stream or a timeout expires. Orders
     /// the ingest to spool the push, unless the stream has other inputs: only its worker knows which of them is on air.
     /// </summary>
-    public async Task<bool> MayPublishAsync(HttpRequest request, CancellationToken ct)
+    /// <returns><see langword="null"/> if the broadcaster is admitted.</returns>
+    public async Task<PublishRefusal?> RefusePublisherAsync(HttpRequest request, CancellationToken ct)
     {
         var began = time.GetTimestamp();
+        if (IngestCall.IngestOf(request) is null)
+        {
+            Log.WrongSecret(logger);
+            return PublishRefusal.Unavailable;
+        }
+
         if (await IngestCall.ReadAsync(request, "publish", keys.WasIssued, ct) is not { } call)
         {
             Log.WrongKey(logger);
-            return false;
+            return PublishRefusal.WrongKey;
         }
 
         var canSpool = IngestCall.HasCredential(request);
         var stream = await StreamOfAsync(call, canSpool, ct) is { } id ? await streams.FindAsync(id, ct) : null;
         var isSpooled = canSpool && stream is not null && urls.AreOwn(stream.IngestEndpoints);
-        if (stream is not { Id: var streamId } || await OpenSessionAsync(streamId, isSpooled, ct) is not { } state)
+        if (stream is not { Id: var streamId })
+        {
+            const string IsChannelKey = "select exists (select from channels where id = $1 and key_salt = $2)";
+            Log.NoSession(logger, call.Name);
+            return await database.Source.ScalarAsync<bool>(IsChannelKey, [call.Name, StreamKeys.SaltOf(call.Key)], ct)
+                ? PublishRefusal.ChannelRefused
+                : PublishRefusal.WrongKey;
+        }
+
+        var state = await OpenSessionAsync(streamId, isSpooled, ct);
+        if (state is not { } open || !(LiveSessionLifecycle.HoldsSlots(open) || (isSpooled && open == LiveSessionState.Waiting)))
         {
             Log.NoSession(logger, call.Name);
-            return false;
+            return state is LiveSessionState.Parked or LiveSessionState.Waiting ? PublishRefusal.NoSlot : PublishRefusal.NotOpen;
         }
 
         call = call with { StreamId = streamId, WantsBacklog = call.WantsBacklog || state == LiveSessionState.Waiting };
@@ -52,7 +69,7 @@ internal sealed partial class IngestAuthorization(
         if (end == PublisherWaitEnd.PublishedElsewhere)
         {
             Log.PublishedElsewhere(logger, streamId);
-            return false;
+            return PublishRefusal.PublishedElsewhere;
         }
 
         if (end == PublisherWaitEnd.NoWorker)
@@ -66,7 +83,9 @@ internal sealed partial class IngestAuthorization(
             {
                 Log.NoPush(logger, streamId);
                 await RecordAsync(presence.RemovePublisherAsync, call, ct);
-                return false;
+                return await streams.FindAsync(streamId, ct) is { } now && !StreamLifecycle.IsOver(now.Status)
+                    ? PublishRefusal.TooManyPushes
+                    : PublishRefusal.NotOpen;
             }
 
             request.HttpContext.Response.Headers[PushTicket.Header] = ticket.ToString();
@@ -74,7 +93,7 @@ internal sealed partial class IngestAuthorization(
 
         Log.Connected(logger, streamId);
         request.HttpContext.Response.Headers[BroadcastHeader.Name] = streamId;
-        return true;
+        return null;
     }
 
     /// <summary>Checks only a worker's key, so a worker can return to its stream while the database is unavailable.</summary>
@@ -160,7 +179,7 @@ internal sealed partial class IngestAuthorization(
         return streamId;
     }
 
-    /// <returns>The session's state, or <see langword="null"/> if it takes no broadcaster.</returns>
+    /// <returns>The session's state, or <see langword="null"/> if the stream has none.</returns>
     private async Task<LiveSessionState?> OpenSessionAsync(string streamId, bool mayWait, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
@@ -172,16 +191,14 @@ internal sealed partial class IngestAuthorization(
             if (await LiveSlots.AdmitAsync(transaction, streamId, mayWait, options.Value, ct) is not null)
             {
                 Log.NoSlot(logger, streamId);
-                return null;
+                return session.State;
             }
 
             session = await StreamTransitions.LockSessionAsync(transaction, streamId, ct);
             await transaction.CommitAsync(ct);
         }
 
-        return session?.State is { } state && (LiveSessionLifecycle.HoldsSlots(state) || (mayWait && state == LiveSessionState.Waiting))
-            ? state
-            : null;
+        return session?.State;
     }
 
     private static partial class Log
@@ -210,8 +227,11 @@ internal sealed partial class IngestAuthorization(
         [LoggerMessage(LogLevel.Information, "Stream {StreamId}: the broadcaster disconnected from the ingest")]
         public static partial void Left(ILogger logger, string streamId);
 
-        [LoggerMessage(LogLevel.Warning, "The ingest refused a broadcaster: invalid stream key, or a wrong Ingest:Secret")]
+        [LoggerMessage(LogLevel.Warning, "The ingest refused a broadcaster: invalid stream key")]
         public static partial void WrongKey(ILogger logger);
+
+        [LoggerMessage(LogLevel.Warning, "The ingest refused a broadcaster, because its Ingest:Secret is not Streams:PlaySecret")]
+        public static partial void WrongSecret(ILogger logger);
 
         [LoggerMessage(
             LogLevel.Warning,

@@ -60,7 +60,8 @@ internal sealed record IngestCall(string Name, string Key, string StreamId, stri
     }
 
     /// <summary>Workers connect to this address. It is in a header, because nginx would let a client add it to the form.</summary>
-    private static string? IngestOf(HttpRequest request) =>
+    /// <returns><see langword="null"/> if its signature is invalid.</returns>
+    public static string? IngestOf(HttpRequest request) =>
         request.Headers[IngestAddressHeader.Name] switch
         {
             [] => "",

@@ -18,8 +18,11 @@ public static class IngestRoutes
         // A valid form has a few hundred bytes.
         var ingest = routes.MapGroup("/ingest").WithMetadata(new RequestSizeLimitAttribute(8192)).ExcludeFromDescription();
         ingest.MapPost("/publish", static async (HttpRequest request, IngestAuthorization gate, CancellationToken ct) =>
-            Answer(await gate.MayPublishAsync(request, ct))
-        );
+        {
+            var refusal = await gate.RefusePublisherAsync(request, ct);
+            request.HttpContext.Response.Headers[RefusalHeader.Name] = refusal?.ToString();
+            return Answer(refusal is null);
+        });
         // Here only 410 refuses, so that an outage ends no broadcast.
         ingest.MapPost("/publish-check", static async (HttpRequest request, IngestAuthorization gate, CancellationToken ct) =>
             TypedResults.StatusCode(await gate.HasFailedAsync(request, ct) ? Status410Gone : Status204NoContent)

@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Live;
+
 namespace Live.Ingest.Rtmp;
 
 /// <summary>Everything that the server itself sends: control messages (5.4, 7.1.7) and responses to commands (7.2).</summary>
@@ -27,9 +29,6 @@ internal static class ServerMessages
 
     public static RtmpMessage PublishStarted { get; } = Status("status", "NetStream.Publish.Start", "Publishing.");
 
-    public static RtmpMessage PublishDenied { get; } =
-        Status("error", "NetStream.Publish.Denied", "The push was refused. Check the stream key, and that the stream is open.");
-
     public static RtmpMessage AlreadyPublished { get; } =
         Status("error", "NetStream.Publish.BadName", "The stream already has a broadcaster.");
 
@@ -43,6 +42,21 @@ internal static class ServerMessages
     /// <summary>ffmpeg takes the status as the end of its input.</summary>
     public static RtmpMessage[] BroadcastEnded { get; } =
     [Event(StreamEof, StreamId), Status("status", "NetStream.Play.UnpublishNotify", "The broadcast has ended.")];
+
+    public static RtmpMessage PublishDenied(PublishRefusal refusal)
+    {
+        var reason = refusal switch
+        {
+            PublishRefusal.WrongKey => "Check the stream key.",
+            PublishRefusal.NotOpen => "The stream has ended, or is not ready yet.",
+            PublishRefusal.ChannelRefused => "The channel cannot begin a broadcast. Its page says why.",
+            PublishRefusal.NoSlot => "No worker is free. Try again later.",
+            PublishRefusal.PublishedElsewhere => "The stream already has a broadcaster.",
+            PublishRefusal.TooManyPushes => "The encoder has reconnected too often. Begin a new stream.",
+            _ => "The server is unavailable. Try again in a moment.",
+        };
+        return Status("error", "NetStream.Publish.Denied", $"The push was refused. {reason}");
+    }
 
     public static RtmpMessage Connected(double transaction)
     {

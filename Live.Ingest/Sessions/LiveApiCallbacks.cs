@@ -13,19 +13,25 @@ internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, 
         TimeSpan.FromSeconds(options.Value.CallbackTimeoutSeconds)
     );
 
-    /// <returns>Whether Live.Api responded with 2xx in time.</returns>
-    public async Task<bool> AllowsAsync(StreamClaim claim, CancellationToken ct) =>
-        await PostAsync(claim.Publishes ? "publish" : "play", claim, ct) is >= HttpStatusCode.OK and < HttpStatusCode.MultipleChoices;
+    /// <returns><see langword="null"/> if Live.Api responded with 2xx in time. A 403 without a reason is about the key.</returns>
+    public async Task<PublishRefusal?> RefuseAsync(StreamClaim claim, CancellationToken ct) =>
+        await PostAsync(claim.Publishes ? "publish" : "play", claim, ct) switch
+        {
+            (>= HttpStatusCode.OK and < HttpStatusCode.MultipleChoices, _) => null,
+            (HttpStatusCode.Forbidden, null) => PublishRefusal.WrongKey,
+            (HttpStatusCode.Forbidden, var reason) when Enum.TryParse(reason, out PublishRefusal refusal) => refusal,
+            _ => PublishRefusal.Unavailable,
+        };
 
     public async Task<bool> HasFailedAsync(StreamClaim claim, CancellationToken ct) =>
-        await PostAsync("publish-check", claim, ct) == HttpStatusCode.Gone;
+        (await PostAsync("publish-check", claim, ct)).Status == HttpStatusCode.Gone;
 
     public Task ReportDoneAsync(StreamClaim claim) =>
         PostAsync(claim.Publishes ? "publish-done" : "play-done", claim, CancellationToken.None);
 
     public void Dispose() => _http.Dispose();
 
-    private async Task<HttpStatusCode?> PostAsync(string route, StreamClaim claim, CancellationToken ct)
+    private async Task<(HttpStatusCode? Status, string? Refusal)> PostAsync(string route, StreamClaim claim, CancellationToken ct)
     {
         using FormUrlEncodedContent form = new([
             new("app", StreamClaim.Application),
@@ -49,13 +55,13 @@ internal sealed partial class LiveApiCallbacks(IOptions<IngestOptions> options, 
             using var response = await _http.PostAsync(route, form, ct);
             claim.StreamId = response.Headers.TryGetValues(BroadcastHeader.Name, out var named) ? named.First() : claim.StreamId;
             claim.Ticket ??= response.Headers.TryGetValues(PushTicket.Header, out var ticket) ? PushTicket.Parse(ticket.First()) : null;
-            return response.StatusCode;
+            return (response.StatusCode, response.Headers.TryGetValues(RefusalHeader.Name, out var reason) ? reason.First() : null);
         }
         catch (Exception exception) when (exception.IsFailedCall())
         {
             ct.ThrowIfCancellationRequested();
             Log.Unavailable(logger, route, exception.Message);
-            return null;
+            return default;
         }
     }
 

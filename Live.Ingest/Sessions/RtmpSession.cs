@@ -188,9 +188,9 @@ internal sealed class RtmpSession(
     private async Task<bool> AdmitAsync(StreamClaim claim, CancellationToken ct)
     {
         deadline.Suspend();
-        if (!await api.AllowsAsync(claim, ct))
+        if (await api.RefuseAsync(claim, ct) is { } refusal)
         {
-            writer.Send(claim.Publishes ? ServerMessages.PublishDenied : ServerMessages.PlayDenied);
+            writer.Send(claim.Publishes ? ServerMessages.PublishDenied(refusal) : ServerMessages.PlayDenied);
             return false;
         }
 

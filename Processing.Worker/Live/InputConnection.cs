@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Live;
 using VideoPlatform.Media.Live;
 
 namespace Processing.Worker.Live;
@@ -97,7 +98,7 @@ internal sealed class InputConnection(Broadcast broadcast, InputFeed feed, Input
             }
             if (_gauge.IsTooFast)
             {
-                return (GenerationEnd.InputTooFast, "The input exceeds the maximum of 50 Mbit/s. Lower the encoder's bit rate.");
+                return (GenerationEnd.InputTooFast, InputRate.TooHigh);
             }
             await Task.WhenAny(timer.WaitForNextTickAsync(CancellationToken.None).AsTask(), reading, encoding);
         }

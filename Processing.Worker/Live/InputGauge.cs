@@ -1,10 +1,10 @@
+using Lifecycle.Contracts.Live;
+
 namespace Processing.Worker.Live;
 
 /// <summary>Measures the input's bit rate and its pauses. The input's reader updates it, and one watcher reads it.</summary>
 internal sealed class InputGauge(TimeProvider time)
 {
-    private const long MaxBytesPerSecond = 50_000_000 / 8;
-
     /// <summary>More than the ingest keeps for a worker that is late or slow, which then arrives in one burst.</summary>
     private const long MaxExcessBytes = 48 << 20;
 
@@ -20,7 +20,7 @@ internal sealed class InputGauge(TimeProvider time)
     public void Add(int bytes)
     {
         Volatile.Write(ref _idleChecks, 0);
-        _excessBytes = Math.Max(0, _excessBytes - (time.GetElapsedTime(_last).TotalSeconds * MaxBytesPerSecond)) + bytes;
+        _excessBytes = Math.Max(0, _excessBytes - (time.GetElapsedTime(_last).TotalSeconds * InputRate.MaxBytesPerSecond)) + bytes;
         _last = time.GetTimestamp();
         IsTooFast |= _excessBytes > MaxExcessBytes;
     }

@@ -27,7 +27,7 @@ public sealed class SeveralIngestsTests(LiveFixture live) : IClassFixture<LiveFi
 
         // As if the worker kept reporting media.
         await live.Store.ExecuteAsync("update live_sessions set input_at = now() + interval '1 h' where stream_id = $1", id);
-        using var refused = await other.RequestAsync("publish", push, "NetStream.Publish.Denied");
+        Assert.Equal("The push was refused. The stream already has a broadcaster.", await other.RefusalAsync(push));
         await first.SendAsync(Messages.Video(0), Messages.Command("deleteStream"));
         Messages.AssertSame([Messages.Video(0)], await worker.BroadcastAsync());
 

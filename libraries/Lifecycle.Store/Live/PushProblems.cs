@@ -3,14 +3,15 @@ namespace Lifecycle.Store.Live;
 /// <summary>Tells a stream's owner what no worker can report: that there is none, and what the ingest cannot keep or deliver.</summary>
 internal static class PushProblems
 {
-    /// <summary>Four columns for session <c>l</c>.</summary>
+    /// <summary>Five columns for session <c>l</c>.</summary>
     public const string Columns = $"""
         case l.state when 'waiting' then l.wait_reason end,
         case when {PushSql.AreOpen} and (l.state = 'waiting'
             or l.state in ('reserved', 'encoding') and coalesce(l.lease_until, l.run_after) < now() - interval '5 s')
             then coalesce(l.lease_until, l.run_after) end,
         (select min(p.dropping_since) from live_pushes p where p.stream_id = l.stream_id and not p.is_finished and p.silence < '15 s'),
-        case when l.state = 'recording' and l.run_after < now() - interval '15 s' and {PushSql.AreOpen} then l.run_after end
+        case when l.state = 'recording' and l.run_after < now() - interval '15 s' and {PushSql.AreOpen} then l.run_after end,
+        (select min(p.too_fast_since) from live_pushes p where p.stream_id = l.stream_id and p.ended_at is null and not p.is_finished)
         """;
 
     public static InputReport? AddTo(InputReport? report, NpgsqlDataReader row, int first)
@@ -20,6 +21,7 @@ internal static class PushProblems
             $"Viewers wait for a worker, but the broadcast is being recorded. {row.GetNullable<string>(first) ?? LiveSlots.NoWorker}",
             "The broadcast is not being recorded, because the ingest has no space left. Record it in your encoder, and tell an admin.",
             "The recording waits for media that the ingest has not stored yet. Tell an admin if this lasts.",
+            InputRate.TooHigh,
         ];
         InputProblem[] problems =
         [

@@ -21,15 +21,16 @@ public enum PieceOutcome
 }
 
 /// <summary>Takes over what ingests have spooled (ADR 66).</summary>
-public sealed class PushStore(LifecycleDatabase database, ObjectStore objects)
+public sealed class PushStore(LifecycleDatabase database, ObjectStore objects, StreamTransitions moves)
 {
     /// <summary>Each costs its recording several runs of ffmpeg.</summary>
     private const int MaxPushes = 1000;
 
-    private const long MaxBytesPerSecond = 50_000_000 / 8;
-
-    /// <summary>Seconds of that rate which can arrive in one burst.</summary>
+    /// <summary>Seconds of the highest bit rate which can arrive in one burst.</summary>
     private const int BurstSeconds = 300;
+
+    /// <summary>How far a push can exceed that rate before its owner is notified. A large key frame must not count.</summary>
+    private const long ToleratedBytes = 2 * InputRate.MaxBytesPerSecond;
 
     /// <summary>Begins a push of an admitted broadcaster.</summary>
     /// <returns>The order for the ingest, or <see langword="null"/> if the stream is over or has had too many pushes.</returns>
@@ -95,7 +96,7 @@ public sealed class PushStore(LifecycleDatabase database, ObjectStore objects)
                 from live_pushes where stream_id = p.stream_id)
             from live_pushes p where id = $1 and not is_finished
             """,
-            [id, MaxBytesPerSecond, BurstSeconds],
+            [id, InputRate.MaxBytesPerSecond, BurstSeconds],
             row => (row.GetNullable<string>(0), row.GetInt32(1), row.GetInt32(2), row.GetBoolean(3)),
             ct
         );
@@ -114,18 +115,36 @@ public sealed class PushStore(LifecycleDatabase database, ObjectStore objects)
         await objects.PutAsync(key, content, ct);
 
         // Pushes can be stored at the same time, so each has its own range of sequence numbers.
-        await database.Source.ExecuteAsync(
+        var excess = bytes - ((range.End - range.Start) * InputRate.MaxBytesPerSecond / 1000);
+        var isNewlyTooFast = await database.Source.ScalarAsync<bool>(
             """
             with push as (
                 update live_pushes set next_piece = $2 + 1, stored_bytes = stored_bytes + $4, stored_milliseconds = $6,
-                    received_milliseconds = greatest(received_milliseconds, $6)
-                where id = $1 and not is_finished and next_piece <= $2 returning stream_id, generation)
-            insert into live_recordings (stream_id, sequence, generation, object_key, bytes, start_milliseconds, end_milliseconds)
-            select stream_id, (generation::bigint << 32) + $2, generation, $3, $4, $5, $6 from push
+                    received_milliseconds = greatest(received_milliseconds, $6),
+                    excess_bytes = least(greatest(0, excess_bytes + $7), $8),
+                    too_fast_since = case when excess_bytes + $7 >= $8 then coalesce(too_fast_since, now())
+                        when excess_bytes + $7 > 0 then too_fast_since end
+                where id = $1 and not is_finished and next_piece <= $2 returning stream_id, generation, too_fast_since),
+            recorded as (
+                insert into live_recordings (stream_id, sequence, generation, object_key, bytes, start_milliseconds, end_milliseconds)
+                select stream_id, (generation::bigint << 32) + $2, generation, $3, $4, $5, $6 from push)
+            select exists (select from push where too_fast_since = now())
             """,
-            [id, index, key, bytes, range.Start, range.End],
+            [id, index, key, bytes, range.Start, range.End, excess, ToleratedBytes],
             ct
         );
+        await (isNewlyTooFast ? TellTooFastAsync(streamId, ct) : Task.CompletedTask);
         return PieceOutcome.Stored;
+    }
+
+    /// <summary>A worker that cannot keep up is disconnected before it has measured the rate, and there may be no worker.</summary>
+    private async Task TellTooFastAsync(string streamId, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (await StreamTransitions.LockAsync(transaction, streamId, ct) is { } stream && !StreamLifecycle.IsOver(stream.Status))
+        {
+            await moves.TellInputAsync(transaction, stream, InputRate.TooHigh, ct);
+            await transaction.CommitAsync(ct);
+        }
     }
 }

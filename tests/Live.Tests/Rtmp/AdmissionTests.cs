@@ -10,6 +10,7 @@ namespace Live.Tests.Rtmp;
 public sealed class AdmissionTests
 {
     private const string Denied = "NetStream.Publish.Denied";
+    private const string Unavailable = "The push was refused. The server is unavailable. Try again in a moment.";
 
     [Theory]
     [InlineData("publish", "NetStream.Publish.Start")]
@@ -121,7 +122,7 @@ public sealed class AdmissionTests
         using var player = await host.PlayAsync();
         using var publisher = await host.PublishAsync();
         await host.Api.StopAsync(Ct);
-        using var refused = await host.RequestAsync("publish", $"other-{IngestHost.Path}", Denied);
+        Assert.Equal(Unavailable, await host.RefusalAsync($"other-{IngestHost.Path}"));
         await publisher.SendAsync(Video(0), Command("deleteStream"));
         AssertSame([Video(0)], await player.BroadcastAsync());
     }
@@ -131,8 +132,20 @@ public sealed class AdmissionTests
     {
         await using var host = await IngestHost.StartAsync("CallbackTimeoutSeconds=0.2");
         host.BeforeResponse = context => Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, context.RequestAborted);
-        using var refused = await host.RequestAsync("publish", code: Denied);
+        Assert.Equal(Unavailable, await host.RefusalAsync());
         await host.LoggedAsync("Live.Api is unavailable for the callback publish");
+    }
+
+    [Theory]
+    [InlineData(404)]
+    [InlineData(429)]
+    [InlineData(500)]
+    [InlineData(503)]
+    public async Task An_error_of_Live_Api_is_not_blamed_on_the_key(int status)
+    {
+        await using var host = await IngestHost.StartAsync();
+        host.BeforeResponse = context => Task.FromResult(context.Response.StatusCode = status);
+        Assert.Equal(Unavailable, await host.RefusalAsync());
     }
 
     [Fact]

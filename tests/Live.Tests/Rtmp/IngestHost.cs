@@ -77,6 +77,13 @@ internal sealed class IngestHost : IAsyncDisposable
         return client;
     }
 
+    /// <returns>What an encoder shows about its refused push.</returns>
+    public async Task<string> RefusalAsync(string path = Path)
+    {
+        using var client = await RequestAsync("publish", path);
+        return await client.DescriptionAsync("NetStream.Publish.Denied");
+    }
+
     public async ValueTask DisposeAsync()
     {
         await Server.StopAsync(Ct);

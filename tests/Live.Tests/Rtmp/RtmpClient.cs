@@ -59,6 +59,19 @@ internal sealed class RtmpClient : IDisposable
         }
     }
 
+    /// <summary>Returns the description of the next status, which must have this code.</summary>
+    public async Task<string> DescriptionAsync(string code)
+    {
+        while (true)
+        {
+            if (ValuesOf(await NextAsync(RtmpType.Command))[3] is Dictionary<string, object?> status)
+            {
+                Assert.Equal(code, status["code"]);
+                return $"{status["description"]}";
+            }
+        }
+    }
+
     /// <summary>Returns the tags of the next broadcast, when it has ended.</summary>
     public async Task<List<RtmpMessage>> BroadcastAsync()
     {
