@@ -34,7 +34,7 @@ public sealed class CaptionFiles(CaptionStore store, TimeProvider time)
             using CancellationTokenSource within = new(_loadWithin, time); // not the caller's token, because requests share the read
             try
             {
-                var stored = await store.FindAsync(videoId, subtitles.Track.Language, within.Token, video.File);
+                var stored = await store.FindAsync(videoId, subtitles.Track.Language, within.Token, video.File).WaitAsync(within.Token);
                 var cues = stored is { IsWithheld: false } ? RollingCues.Unroll(stored.Cues) : []; // earlier releases stored repeats
                 ServedText file = new(
                     WebVtt.Write(cues.ShownIn(video.Range, subtitles.Seconds), segmentId == subtitles.HlsSegment),

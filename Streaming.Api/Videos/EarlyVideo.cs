@@ -23,6 +23,10 @@ internal sealed partial class EarlyVideo(
     private EarlyCatalogue _published = new();
     private volatile ServedVideo? _known;
     private volatile SeekableView? _seekable;
+    private volatile bool _hasFailed;
+
+    /// <summary>Whether the last read has not reached the database.</summary>
+    public bool HasFailed => _hasFailed;
 
     /// <summary>The whole length, or <see langword="null"/> if the last read has found no plan that viewers can use.</summary>
     public SeekableView? Seekable => _seekable;
@@ -51,6 +55,7 @@ internal sealed partial class EarlyVideo(
         }
 
         _seekable = planned is null ? null : new(planned, row!.State, row.Resource);
+        _hasFailed = false;
         return row?.State;
     }
 
@@ -62,6 +67,7 @@ internal sealed partial class EarlyVideo(
     private VideoState? NotRead(Exception exception)
     {
         Log.NotRead(logger, id, exception.Message);
+        _hasFailed = true;
         if (_reads.SinceSuccess >= Caching.UncheckedFor)
         {
             (_known, _seekable) = (null, null);

@@ -51,7 +51,9 @@ public sealed class EarlyVideos(
             return await videos.FindAsync(videoId, ct);
         }
 
-        return early.Known is { } known ? new(known, null, known.From.Resource) : await videos.FindAsync(videoId, ct);
+        return early.Known is { } known ? new(known, null, known.From.Resource)
+            : early.HasFailed ? videos.FindWithoutDatabase(videoId)
+            : await videos.FindAsync(videoId, ct);
     }
 
     /// <param name="maxAge">How old the last read may be.</param>

@@ -61,23 +61,11 @@ public sealed partial class VideoCache(
     public IReadOnlyDictionary<Guid, ServedFrom> Served =>
         _slots.Where(slot => slot.Value.Video is not null).ToDictionary(slot => slot.Key, slot => slot.Value.Video!.From);
 
-    public ValueTask<Answer<ServedVideo>> FindAsync(Guid videoId, CancellationToken ct)
-    {
-        var now = time.GetTimestamp();
-        if (_slots.TryGetValue(videoId, out var slot) && slot.Video is { } video)
-        {
-            slot.LastUsed = now;
-            var mayBeHidden = slot.ChangedAt > slot.ConfirmedAt && time.GetElapsedTime(slot.ConfirmedAt, now) >= Caching.UncheckedFor;
-            return new(mayBeHidden ? Unavailable(video.From.Resource) : new(video, null, video.From.Resource));
-        }
+    public ValueTask<Answer<ServedVideo>> FindAsync(Guid videoId, CancellationToken ct) =>
+        Cached(videoId) is { } cached ? new(cached) : new(WaitForLoadAsync(videoId, ct));
 
-        if (_refusals.TryGetValue(videoId, out var refusal) && now < refusal.Until)
-        {
-            return new(refusal.Answer);
-        }
-
-        return new(_slots.GetOrAdd(videoId, static _ => new()).LoadOnce(this, videoId).WaitAsync(ct));
-    }
+    /// <summary>Finds a video for a request that has already waited for the database in vain.</summary>
+    public Answer<ServedVideo> FindWithoutDatabase(Guid videoId) => Cached(videoId) ?? Unavailable();
 
     /// <summary>Forgets a changed video, except a READY version: that stays until <see cref="RefreshAsync"/> has read the next.</summary>
     /// <returns>Whether a READY version is cached.</returns>
@@ -157,6 +145,34 @@ public sealed partial class VideoCache(
 
     private static Answer<ServedVideo> Unavailable(AccessResource? resource = null) =>
         new(null, Problems.Unavailable.ToResult(retryAfterSeconds: UnavailableRetrySeconds), resource);
+
+    private Answer<ServedVideo>? Cached(Guid videoId)
+    {
+        var now = time.GetTimestamp();
+        if (_slots.TryGetValue(videoId, out var slot) && slot.Video is { } video)
+        {
+            slot.LastUsed = now;
+            var mayBeHidden = slot.ChangedAt > slot.ConfirmedAt && time.GetElapsedTime(slot.ConfirmedAt, now) >= Caching.UncheckedFor;
+            return mayBeHidden ? Unavailable(video.From.Resource) : new(video, null, video.From.Resource);
+        }
+
+        return _refusals.TryGetValue(videoId, out var refusal) && now < refusal.Until ? refusal.Answer : null;
+    }
+
+    /// <summary>Gives up before the gateway does. The read continues for later requests, which do not wait for an overdue one.</summary>
+    private async Task<Answer<ServedVideo>> WaitForLoadAsync(Guid videoId, CancellationToken ct)
+    {
+        var slot = _slots.GetOrAdd(videoId, static (_, now) => new() { CreatedAt = now }, time.GetTimestamp());
+        var left = TimeSpan.FromSeconds(2 * options.Value.PlaylistReadSeconds) - time.GetElapsedTime(slot.CreatedAt);
+        try
+        {
+            return await slot.LoadOnce(this, videoId).WaitAsync(left > TimeSpan.Zero ? left : TimeSpan.Zero, time, ct);
+        }
+        catch (TimeoutException)
+        {
+            return Unavailable();
+        }
+    }
 
     private async Task<bool> CatchUpAsync(Guid videoId, CancellationToken ct)
     {
@@ -271,6 +287,7 @@ public sealed partial class VideoCache(
         /// <summary>Set only for a READY version.</summary>
         public volatile ServedVideo? Video;
 
+        public long CreatedAt;
         public long LastUsed;
         public long ChangedAt;
         public long ConfirmedAt;

@@ -44,7 +44,8 @@ internal sealed class CachedRead<T>(TimeProvider time)
         try
         {
             using CancellationTokenSource within = new(_readWithin, time);
-            Last = new(await read(within.Token), time.GetTimestamp(), began);
+            var value = await read(within.Token).WaitAsync(within.Token); // a silent database does not confirm a cancellation
+            Last = new(value, time.GetTimestamp(), began);
             return Last.Value;
         }
         catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)

@@ -212,6 +212,38 @@ public sealed class EarlyTests(Stack stack) : IClassFixture<Stack>
         }
     }
 
+    [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task While_the_database_does_not_answer_what_is_not_known_is_503_before_the_gateway_gives_up()
+    {
+        var (unseen, _, _) = await BeginAsync();
+        var (seen, job, version) = await BeginAsync();
+        await stack.Library.PlanAsync(job, version.Catalogue);
+        await stack.Library.PublishEarlyAsync(job, version.Catalogue, "360p", 0, 1);
+        await stack.Library.PublishEarlyAsync(job, version.Catalogue, "audio", 0, 1);
+        await stack.Library.EventsAreSentAsync();
+        var replica = await stack.StartReplicaAsync($"Streaming:PlaylistReadSeconds={new Api.StreamingOptions().PlaylistReadSeconds}");
+        var playing = $"/stream/{seen}/manifest?seekable=1";
+        await Poll.UntilAsync(() => replica.StatusAsync(playing), status => status == HttpStatusCode.OK, Timely.Within(10), playing);
+        string[] paths = ["manifest", "manifest?early=1", "manifest?seekable=1", "segment/v1-360p-00000.m4s?seekable=1"];
+
+        TaskCompletionSource answers = new();
+        stack.Database.Hold(answers.Task);
+        try
+        {
+            replica.Time.Skipped = TimeSpan.FromSeconds(25);
+            var requests = paths.SelectMany(path => new[] { seen, unseen }.Select(id => replica.StatusAsync($"/stream/{id}/{path}")));
+            var statuses = await Task.WhenAll(requests).WaitAsync(_gatewayWaits, Ct);
+            Assert.All(statuses, status => Assert.Equal(HttpStatusCode.ServiceUnavailable, status));
+        }
+        finally
+        {
+            answers.SetResult();
+        }
+
+        await Poll.UntilAsync(() => replica.StatusAsync(playing), status => status == HttpStatusCode.OK, Timely.Within(30), playing);
+    }
+
     /// <summary>Adds a video that is being processed, with the objects of the version that it will have.</summary>
     private async Task<(Guid Id, Guid JobId, SeededVideo Version)> BeginAsync()
     {
