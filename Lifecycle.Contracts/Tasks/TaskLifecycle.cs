@@ -15,7 +15,7 @@ public enum TaskState
     /// <summary>A worker holds its lease until <c>lease_until</c>. Task recovery re-queues it after that.</summary>
     Leased,
 
-    /// <summary>Its output is committed. Final, unless the chunks of its job do not fit together.</summary>
+    /// <summary>Its output is committed. Final, unless the chunks of its job do not fit together, or the job is postponed.</summary>
     Done,
 
     /// <summary>
@@ -39,6 +39,7 @@ public enum TaskTrigger
     Cancelled,
     Replayed,
     ChunksDiffer,
+    Postponed,
 }
 
 /// <summary>The kinds of tasks. Ordinals within a job follow the order plan, audio and chunks, finalize.</summary>
@@ -95,6 +96,7 @@ public static class TaskLifecycle
                 new(State.Failed, Trigger.Replayed, State.Runnable, "operator or API", "workers poll"),
                 new(State.Leased, Trigger.ChunksDiffer, State.Waiting, "worker, in finalize, at most twice", "task recovery"),
                 new(State.Done, Trigger.ChunksDiffer, State.Runnable, "the same transaction, for every chunk", "workers poll"),
+                new(State.Done, Trigger.Postponed, State.Runnable, "a repair, for the plan of a paused or failed edit", "workers poll"),
             ]
         );
 

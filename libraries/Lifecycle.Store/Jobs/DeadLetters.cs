@@ -105,7 +105,8 @@ public sealed class DeadLetters(LifecycleDatabase database)
                 ct
             );
             await transaction.Connection.ExecuteAsync("delete from dead_letters where job_id = $1", [job.Id], ct);
-            await transaction.PermitAsync(job, runnable, ct);
+            await PendingEdits.OvertakeAsync(transaction, video, job.Id, ct);
+            await transaction.PermitAsync(job, Math.Max(1, runnable), ct); // a postponed edit's only task is runnable already
             await transaction.AuditAsync("job.retry", job.Id, ct);
             if (job.Kind == JobKind.Transcode)
             {

@@ -247,6 +247,7 @@ public sealed class JobStore(LifecycleDatabase database)
 
         if (trigger == JobTrigger.Resumed)
         {
+            await PendingEdits.OvertakeAsync(transaction, video, jobId, ct);
             var runnable = await transaction.Connection.ScalarAsync<long>(
                 "select count(*) from tasks where job_id = $1 and state = 'runnable'",
                 [jobId],

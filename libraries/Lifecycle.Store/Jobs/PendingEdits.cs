@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Objects;
+using Lifecycle.Store.Transitions;
 
 namespace Lifecycle.Store.Jobs;
 
@@ -26,11 +27,16 @@ internal static class PendingEdits
     /// <summary>SQL: whether job <c>j</c> makes a version that can still be published.</summary>
     public const string IsPendingSql = $"(j.kind = 'ingest' or j.edit is not null) and {ObjectReferences.KeepsResultsSql}";
 
-    public static Task<PendingEdit?> FindAsync(LifecycleTransaction transaction, Guid videoId, CancellationToken ct) =>
-        transaction.Connection.FirstAsync(
+    /// <summary>Finds the latest. There is a second one only while a paused or failed edit waits behind a repair.</summary>
+    public static async Task<PendingEdit?> FindAsync(LifecycleTransaction transaction, Guid videoId, CancellationToken ct) =>
+        (await ListAsync(transaction, videoId, ct)).FirstOrDefault();
+
+    /// <returns>The latest first.</returns>
+    public static Task<List<PendingEdit>> ListAsync(LifecycleTransaction transaction, Guid videoId, CancellationToken ct) =>
+        transaction.Connection.ListAsync(
             $"""
             select j.id, j.version, j.edit, j.state <> 'failed', {VersionContent.ColumnsOf("j")}
-            from jobs j where j.video_id = $1 and {IsPendingSql} order by j.sequence desc
+            from jobs j where j.video_id = $1 and {IsPendingSql} order by j.version desc, j.sequence desc
             """,
             [videoId],
             row => new PendingEdit(
@@ -42,6 +48,38 @@ internal static class PendingEdits
             ),
             ct
         );
+
+    /// <summary>Cancels pending versions. A failed one loses its dead letter, because a replay would undo later edits.</summary>
+    /// <returns>Whether there was one.</returns>
+    public static async Task<bool> DiscardAsync(
+        LifecycleTransaction transaction,
+        LockedVideo video,
+        Predicate<PendingEdit> isUnwanted,
+        CancellationToken ct
+    )
+    {
+        var unwanted = (await ListAsync(transaction, video.Id, ct)).FindAll(isUnwanted);
+        foreach (var jobId in unwanted.Select(edit => edit.JobId))
+        {
+            TaskFailure failure = new(FailureCategory.Cancelled, "The version is no longer wanted.", null, IsPermanent: true);
+            await transaction.MoveAsync((await transaction.LockJobAsync(jobId, ct))!, video, JobTrigger.Cancelled, failure, ct);
+            await transaction.Connection.ExecuteAsync("delete from dead_letters where job_id = $1", [jobId], ct);
+            await transaction.CloseTasksAsync([jobId], ct);
+            await transaction.SweepAsync(video.Id, ct);
+        }
+
+        return unwanted.Count > 0;
+    }
+
+    /// <summary>Cancels the repair behind which a job has waited, if that job is an edit that continues or is published.</summary>
+    public static async Task OvertakeAsync(LifecycleTransaction transaction, LockedVideo video, Guid jobId, CancellationToken ct)
+    {
+        const string Version = "select version from jobs where id = $1 and edit is not null";
+        if (await transaction.Connection.ScalarAsync<int?>(Version, [jobId], ct) is { } version)
+        {
+            await DiscardAsync(transaction, video, edit => edit.Kind == EditKind.Repair && edit.Version < version, ct);
+        }
+    }
 
     /// <summary>Must be committed before an edit writes an object. Only then does object cleanup look for its references.</summary>
     public static Task MarkEditedAsync(LifecycleTransaction transaction, Guid videoId, CancellationToken ct) =>

@@ -5,7 +5,7 @@ namespace Lifecycle.Store.Versions;
 
 /// <param name="Repaired">Videos whose repair is completed.</param>
 /// <param name="Remaining">Videos that still have the timing of an earlier release.</param>
-/// <param name="Blocked">Those of them that have a failed or paused repair or edit, or a paused optimisation.</param>
+/// <param name="Blocked">Those of them whose repair has failed or is paused.</param>
 public sealed record RepairProgress(long Repaired, long Remaining, long Blocked);
 
 /// <summary>Starts the jobs that give the videos of earlier releases today's timing (ADR 67).</summary>
@@ -23,9 +23,11 @@ public sealed class RepairJobs(LifecycleDatabase database)
     private const string Unrepaired =
         "video_versions p join videos v on v.id = p.video_id and v.version = p.version and v.state = 'READY' and p.needs_repair";
 
-    /// <summary>SQL: the jobs of video <c>v</c> that a repair must not discard.</summary>
-    private const string Rivals =
-        $"select from jobs j where j.video_id = v.id and {PendingEdits.IsPendingSql} and (j.kind, j.state) <> ('optimize', 'failed')";
+    /// <summary>SQL: the jobs of video <c>v</c> that a repair waits for: another repair, and edits that are queued or run.</summary>
+    private const string Rivals = $"""
+        select from jobs j where j.video_id = v.id and {PendingEdits.IsPendingSql} and (j.kind = 'repair'
+            or j.state not in ('failed', 'paused') or exists (select from tasks t where t.job_id = j.id and t.state = 'leased'))
+        """;
 
     /// <summary>SQL: about the bytes that are stored twice, because a repair is open or its old version is kept.</summary>
     private const string SpareBytes = """
@@ -40,7 +42,7 @@ public sealed class RepairJobs(LifecycleDatabase database)
             await database.Source.FirstAsync(
                 $"""
                 select (select count(*) from jobs where kind = 'repair' and state = 'completed'), count(*),
-                    count(*) filter (where exists ({Rivals} and j.state in ('failed', 'paused')))
+                    count(*) filter (where exists ({Rivals} and j.kind = 'repair' and j.state in ('failed', 'paused')))
                 from {Unrepaired}
                 """,
                 [],

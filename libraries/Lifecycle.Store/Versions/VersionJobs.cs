@@ -6,7 +6,7 @@ namespace Lifecycle.Store.Versions;
 
 /// <summary>
 /// Starts the jobs that make later versions of READY videos (ADR 50). Such a job changes nothing before its last transaction. A
-/// video has one at most, so versions are published in the order of their numbers.
+/// video runs one at most, so versions are published in the order of their numbers.
 /// </summary>
 internal static class VersionJobs
 {
@@ -16,7 +16,7 @@ internal static class VersionJobs
             select from jobs j where j.video_id = v.replaces and j.source_key = v.source_key and j.state <> 'cancelled'))
         """;
 
-    /// <summary>Starts a version in place of the pending one.</summary>
+    /// <summary>Starts a version in place of the pending one. A repair postpones that one, unless it is a failed optimisation.</summary>
     /// <param name="job">Gives the kind and the priority. Default: an ingest job.</param>
     /// <returns>Its job.</returns>
     public static async Task<Guid> StartAsync(
@@ -28,7 +28,9 @@ internal static class VersionJobs
         NewJob? job = null
     )
     {
-        await DiscardAsync(transaction, video, ct);
+        var waiting = kind == EditKind.Repair ? await PendingEdits.FindAsync(transaction, video.Id, ct) : null;
+        waiting = waiting is { Kind: EditKind.Optimize, IsOpen: false } ? null : waiting;
+        await PendingEdits.DiscardAsync(transaction, video, edit => edit.JobId != waiting?.JobId, ct);
         await PendingEdits.MarkEditedAsync(transaction, video.Id, ct);
         var version = await transaction.Connection.ScalarAsync<int>(
             "select greatest(max(version), $2) + 1 from jobs where video_id = $1",
@@ -43,23 +45,12 @@ internal static class VersionJobs
             await BaseVersions.ChooseAsync(transaction, video, jobId, ct);
         }
 
+        await (waiting is null ? Task.CompletedTask : PostponeAsync(transaction, video, waiting.JobId, ct));
         return jobId;
     }
 
-    /// <summary>Cancels the pending version. A failed one loses its dead letter, because a replay would undo later edits.</summary>
-    public static async Task DiscardAsync(LifecycleTransaction transaction, LockedVideo video, CancellationToken ct)
-    {
-        while (
-            await PendingEdits.FindAsync(transaction, video.Id, ct) is { } edit && await transaction.LockJobAsync(edit.JobId, ct) is { } job
-        )
-        {
-            TaskFailure failure = new(FailureCategory.Cancelled, "The version is no longer wanted.", null, IsPermanent: true);
-            await transaction.MoveAsync(job, video, JobTrigger.Cancelled, failure, ct);
-            await transaction.Connection.ExecuteAsync("delete from dead_letters where job_id = $1", [job.Id], ct);
-            await transaction.CloseTasksAsync([job.Id], ct);
-            await transaction.SweepAsync(video.Id, ct);
-        }
-    }
+    public static Task DiscardAsync(LifecycleTransaction transaction, LockedVideo video, CancellationToken ct) =>
+        PendingEdits.DiscardAsync(transaction, video, static _ => true, ct);
 
     /// <summary>Makes a finished upload the source of a new version of the video that it replaces.</summary>
     /// <remarks>If that video was deleted or given to another account meanwhile, object cleanup removes the file.</remarks>
@@ -111,5 +102,30 @@ internal static class VersionJobs
         }
 
         await transaction.AuditAsync("video.replace", videoId, [("upload", $"{upload.Id}")], ct);
+    }
+
+    /// <summary>
+    /// Gives a paused or failed edit a number after that of the repair. It stays paused or failed, and begins again when it is continued,
+    /// because the keys of what it has encoded have the old number.
+    /// </summary>
+    private static async Task PostponeAsync(LifecycleTransaction transaction, LockedVideo video, Guid jobId, CancellationToken ct)
+    {
+        var connection = transaction.Connection;
+        await connection.ExecuteAsync(
+            """
+            with job as (
+                update jobs set version = (select max(version) + 1 from jobs where video_id = $2) where id = $1 returning version),
+            optimization as (update optimizations o set version = job.version from job where o.job_id = $1),
+            letter as (update dead_letters set task_id = (select id from tasks where job_id = $1 and kind = 'plan') where job_id = $1),
+            withdrawn as (delete from early_segments where job_id = $1),
+            unplanned as (delete from outlines where job_id = $1)
+            update tasks set state = $3, attempt = 1, progress = 0, output = null, finished_at = null
+            where job_id = $1 and kind = 'plan' and state = 'done'
+            """,
+            [jobId, video.Id, TaskLifecycle.Table.NameAfter(TaskState.Done, TaskTrigger.Postponed)],
+            ct
+        );
+        await connection.ExecuteAsync("delete from tasks where job_id = $1 and kind <> 'plan'", [jobId], ct);
+        await transaction.SweepAsync(video.Id, ct);
     }
 }

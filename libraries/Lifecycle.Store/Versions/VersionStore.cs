@@ -127,11 +127,10 @@ public sealed class VersionStore(LifecycleDatabase database)
             return refusal;
         }
 
-        if ((await PendingEdits.FindAsync(transaction, videoId, ct))?.Version == version)
-        {
-            await VersionJobs.DiscardAsync(transaction, video!, ct);
-        }
-        else if (!await VersionSwitch.RemoveAsync(transaction, video!, version, ct))
+        if (
+            !await PendingEdits.DiscardAsync(transaction, video!, edit => edit.Version == version, ct)
+            && !await VersionSwitch.RemoveAsync(transaction, video!, version, ct)
+        )
         {
             return EditOutcome.UnknownVersion;
         }

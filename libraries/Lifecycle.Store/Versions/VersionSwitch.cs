@@ -39,6 +39,17 @@ internal static class VersionSwitch
             ct
         );
 
+        // An edit that has waited behind a repair reuses its frames, because the replaced version expires.
+        await connection.ExecuteAsync(
+            """
+            update jobs w set base_version = j.version from jobs j
+            where j.id = $1 and w.video_id = j.video_id and w.version > j.version and w.base_version = $2
+                and w.state in ('paused', 'failed')
+            """,
+            [jobId, video.Version],
+            ct
+        );
+        await PendingEdits.OvertakeAsync(transaction, video, jobId, ct); // release 1.0.0 continues an edit without this
         await FileSwitch.FollowAsync(transaction, video, jobId, ct);
         await SameContent.InheritAsync(transaction, jobId, ct);
         await DescribeJobs.FollowAsync(transaction, video, ct);
