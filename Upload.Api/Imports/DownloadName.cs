@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
-using Lifecycle.Store.Descriptions;
+using Lifecycle.Contracts.Media;
 using MimeKit.Utils;
 using Upload.Api.Uploads;
 
@@ -21,7 +21,7 @@ public static partial class DownloadName
             .OrderByDescending(each => each.Groups["extended"].Success)
             .Select(each => Decode(each.Groups["name"].Value.Replace("\\\"", "\"").Trim(' ')))
             .FirstOrDefault(name => name is not null)
-            ?? ofPaths.FindLast(name => MediaExtensions.Remove(name) != name)
+            ?? ofPaths.FindLast(name => MediaNames.WithoutExtension(name) != name)
             ?? ofPaths.LastOrDefault();
     }
 

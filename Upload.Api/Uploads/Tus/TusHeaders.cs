@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Lifecycle.Store.Descriptions;
+using Lifecycle.Contracts.Media;
 using VideoPlatform.Management.Requests;
 
 namespace Upload.Api.Uploads.Tus;
@@ -119,10 +119,10 @@ internal static class TusHeaders
             && fields.Title is null
             && name != FileNames.Clean(fileName ?? name)
             && name != fileName
-            && (fileName is not null || MediaExtensions.Remove(name) == name)
+            && (fileName is not null || MediaNames.WithoutExtension(name) == name)
         )
         {
-            fields.Add("title", MediaExtensions.Remove(name));
+            fields.Add("title", MediaNames.WithoutExtension(name));
         }
 
         return fileName ?? name;

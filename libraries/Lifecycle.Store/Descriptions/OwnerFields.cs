@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Media;
+
 namespace Lifecycle.Store.Descriptions;
 
 /// <summary>What a video's owner says about it.</summary>
@@ -27,7 +29,7 @@ public sealed record OwnerFields(
     internal string TitleOr(string? fileName) => TitleOf(Title, fileName);
 
     internal static string TitleOf(string? title, string? fileName) =>
-        title ?? (string.IsNullOrEmpty(fileName) ? Untitled : MediaExtensions.Remove(fileName));
+        title ?? (string.IsNullOrEmpty(fileName) ? Untitled : MediaNames.WithoutExtension(fileName));
 
     /// <param name="first">The index of the first of the <see cref="Columns"/>.</param>
     internal static OwnerFields Read(NpgsqlDataReader row, int first) =>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Texts;
 
 namespace Lifecycle.Store.Descriptions;
@@ -163,7 +164,7 @@ public static partial class SearchText
             var isPhrase = match.Groups["phrase"].Success;
             var text = (isPhrase ? match.Groups["phrase"] : match.Groups["word"]).Value;
             Word[] words = [.. WordsOf(text)];
-            return new(words, isPhrase, match.Groups["not"].Length > 0, words.Length > 1 && MediaExtensions.Remove(text) != text);
+            return new(words, isPhrase, match.Groups["not"].Length > 0, words.Length > 1 && MediaNames.WithoutExtension(text) != text);
         }
 
         /// <summary>The written form finds videos that have not been indexed again since an upgrade.</summary>

@@ -49,12 +49,16 @@ internal static class DownloadRoutes
         }
 
         var tag = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(video.SourceKey)).AsSpan(0, 16)); // a key is written once
-        return new FileDownload(
-            new ObjectReadStream(objects, video.SourceKey, bytes),
-            AnyContent,
-            DownloadNames.Of(video.FileName ?? video.Title),
-            tag
-        );
+        var name = video.FileName ?? video.Title;
+        if (bytes > 0 && MediaNames.WithoutExtension(name) == name)
+        {
+            var head = new byte[Math.Min(bytes, MediaSignatures.HeadBytes)];
+            await using ObjectReadStream start = new(objects, video.SourceKey, head.Length);
+            await start.ReadExactlyAsync(head, ct);
+            name += MediaSignatures.ExtensionOf(head);
+        }
+
+        return new FileDownload(new ObjectReadStream(objects, video.SourceKey, bytes), AnyContent, DownloadNames.Of(name), tag);
     }
 
     private static async Task<IResult> Mp4Async(

@@ -36,13 +36,12 @@ internal static partial class FolderNames
     {
         var runes = Printer.Clean(video.Name).EnumerateRunes().Take(MaxStemRunes);
         var stem = string.Concat(runes.Select(rune => rune.IsAscii && "<>:\"/\\|?*.".Contains((char)rune.Value) ? new Rune('_') : rune));
-        return $"{stem} {MarkOf(video.Id)}{(MediaNames.IsMedia(OriginalOf(video)) ? ExtensionOf(OriginalOf(video)) : ".bin")}".TrimStart(
-            ' ',
-            '-'
-        );
+        return $"{stem} {MarkOf(video.Id)}{ExtensionOf(video) ?? ".bin"}".TrimStart(' ', '-');
     }
 
-    private static string ExtensionOf(string name) => Path.GetExtension(name).ToLowerInvariant();
+    /// <returns><see langword="null"/> if the original's name has no extension of a media file.</returns>
+    public static string? ExtensionOf(Video video) =>
+        video.Filename is { } name && MediaNames.IsMedia(name) ? Path.GetExtension(name).ToLowerInvariant() : null;
 
     /// <summary>Up to Windows XP its name was an ordinary word, so its content decides.</summary>
     private static bool IsOldRecycleBin(string path) =>

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using Lifecycle.Contracts.Captions;
+using Lifecycle.Contracts.Media;
 using VideoPlatform.Cli.Folders;
 using VideoPlatform.Portability;
 
@@ -21,10 +22,15 @@ internal sealed class LibraryExport(VideoPlatformClient client, MoveReport repor
         await foreach (var video in client.ListVideosAsync(new(Scope: "own"), ct))
         {
             var name = names[video.Id] = earlier[FolderNames.MarkOf(video.Id)].FirstOrDefault() ?? FolderNames.ExportOf(video);
-            var path = Path.Combine(folder, name);
-            await report.TryAsync(path, async () =>
+            var before = Path.Combine(folder, name);
+            await report.TryAsync(before, async () =>
             {
+                var extension = await ExtensionOfAsync(video, ct) ?? Path.GetExtension(name);
+                name = name.EndsWith(extension, StringComparison.OrdinalIgnoreCase) ? name : Path.ChangeExtension(name, extension);
+                names[video.Id] = name;
+                var path = Path.Combine(folder, name);
                 await WriteSidecarsAsync(video, path, ct); // first, so that no original lies there without its visibility
+                Rename(before, path);
                 report.Add(
                     path,
                     await report.Print.WithProgressAsync(name, progress => WriteOriginalAsync(video, path, progress, ct)),
@@ -47,6 +53,24 @@ internal sealed class LibraryExport(VideoPlatformClient client, MoveReport repor
         ));
         await FolderJson.WriteAsync(Path.Combine(folder, FolderNames.Playlists), playlists.ToList(), ct);
     }
+
+    /// <summary>An earlier export can have another extension: <c>.bin</c>, or that of a file which was replaced since.</summary>
+    private static void Rename(string before, string path)
+    {
+        if (before != path && File.Exists(before))
+        {
+            File.Move(before, path, overwrite: true);
+            File.Delete($"{before}.json");
+        }
+    }
+
+    private async Task<string?> ExtensionOfAsync(Video video, CancellationToken ct) =>
+        FolderNames.ExtensionOf(video)
+        ?? (
+            video.Size > 0
+                ? MediaSignatures.ExtensionOf(await RemoteLibrary.ReadOriginalAsync(client, video, 0, MediaSignatures.HeadBytes, ct))
+                : null
+        );
 
     private async Task<string> WriteOriginalAsync(Video video, string path, IProgress<TransferProgress>? progress, CancellationToken ct)
     {

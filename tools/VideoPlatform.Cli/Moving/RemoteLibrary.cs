@@ -52,14 +52,7 @@ internal sealed class RemoteLibrary(VideoPlatformClient client, IEnumerable<Vide
         var sample = new byte[Math.Min(size, SampleBytes)];
         foreach (var offset in new[] { 0, (size - sample.Length) / 2, size - sample.Length }.Distinct())
         {
-            using var response = await client.SendAsync(
-                new(HttpMethod.Get, $"/api/v1/videos/{video.Id}/source")
-                {
-                    Prepare = message => message.Headers.Range = new(offset, offset + sample.Length - 1),
-                },
-                ct
-            );
-            var stored = await response.Content.ReadAsByteArrayAsync(ct);
+            var stored = await ReadOriginalAsync(client, video, offset, sample.Length, ct);
             var read = await RandomAccess.ReadAsync(file, sample, offset, ct);
             if (!sample.AsSpan(0, read).SequenceEqual(stored))
             {
@@ -68,6 +61,24 @@ internal sealed class RemoteLibrary(VideoPlatformClient client, IEnumerable<Vide
         }
 
         return true;
+    }
+
+    public static async Task<byte[]> ReadOriginalAsync(
+        VideoPlatformClient client,
+        Video video,
+        long offset,
+        int bytes,
+        CancellationToken ct
+    )
+    {
+        using var response = await client.SendAsync(
+            new(HttpMethod.Get, $"/api/v1/videos/{video.Id}/source")
+            {
+                Prepare = message => message.Headers.Range = new(offset, offset + bytes - 1),
+            },
+            ct
+        );
+        return await response.Content.ReadAsByteArrayAsync(ct);
     }
 
     public bool TryTake(Video video) => _taken.Add(video.Id);
