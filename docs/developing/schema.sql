@@ -442,6 +442,8 @@ create table live_pushes (
     dropping_since timestamp with time zone,
     silence interval not null default '00:00:00'::interval,
     checked_at timestamp with time zone not null default now(),
+    excess_bytes bigint not null default 0,
+    too_fast_since timestamp with time zone,
     PRIMARY KEY (id),
     UNIQUE (stream_id, generation),
     FOREIGN KEY (stream_id) REFERENCES live_sessions(stream_id) ON DELETE CASCADE
@@ -1361,6 +1363,7 @@ CREATE INDEX videos_upload_lease ON videos USING btree (upload_lease) WHERE stat
 CREATE TRIGGER anchor_description BEFORE UPDATE OF description ON videos FOR EACH ROW EXECUTE FUNCTION anchor_description();
 CREATE TRIGGER follow_usage AFTER INSERT OR UPDATE OF state, owner_id, source_bytes ON videos FOR EACH ROW EXECUTE FUNCTION follow_video_usage();
 CREATE TRIGGER note_missing_copy AFTER UPDATE OF edge, state, privacy ON videos FOR EACH ROW WHEN (new.edge) EXECUTE FUNCTION note_missing_copy();
+CREATE TRIGGER refuse_earlier_version BEFORE UPDATE OF version ON videos FOR EACH ROW WHEN (new.version < old.version) EXECUTE FUNCTION refuse_earlier_version();
 CREATE TRIGGER suspect_copies AFTER UPDATE OF state, version, privacy ON videos FOR EACH ROW WHEN (new.state <> 'READY'::text OR (new.privacy <> ALL (ARRAY['public'::text, 'unlisted'::text])) OR new.version IS DISTINCT FROM old.version) EXECUTE FUNCTION suspect_copies();
 CREATE TRIGGER totals AFTER INSERT OR DELETE OR UPDATE OF state, source_bytes ON videos FOR EACH ROW EXECUTE FUNCTION total_sources();
 
@@ -1735,6 +1738,14 @@ CREATE OR REPLACE FUNCTION public.output_bytes(output jsonb)
 AS $function$
     select coalesce(sum((file ->> 'bytes')::bigint), 0)::bigint from jsonb_array_elements(output -> 'files') file
 $function$;
+
+CREATE OR REPLACE FUNCTION public.refuse_earlier_version()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    raise check_violation using message = format('Version %s cannot follow version %s.', new.version, old.version);
+end $function$;
 
 CREATE OR REPLACE FUNCTION public.refuse_older_release()
  RETURNS boolean
