@@ -13,20 +13,24 @@ internal static class InvitationForm
 
     public static async Task<IResult> InviteAsync(HttpContext context, PlatformApi api, [FromForm] string email, [FromForm] string role)
     {
-        List<string> addresses;
+        IReadOnlyList<ListedAddress> lines;
         try
         {
-            // An invalid line is sent too, so that it is reported with the other refusals.
-            addresses =
-            [
-                .. from line in AddressList.Read(Encoding.UTF8.GetBytes(email)) where line.Skipped is null or "invalid" select line.Text,
-            ];
+            lines = AddressList.Read(Encoding.UTF8.GetBytes(email));
         }
         catch (FormatException unreadable)
         {
             return context.Fail(context.Say(unreadable.Message));
         }
 
+        // This form has no preview, so it sends nothing while a line is ambiguous.
+        if (lines.FirstOrDefault(IsUnclear) is { Cause: { } cause } unclear)
+        {
+            return context.Fail(context.Say("Line {0}: {1}", unclear.Line, context.Say(cause)));
+        }
+
+        // A line without an address is sent too, so that it is reported with the other refusals.
+        List<string> addresses = [.. from line in lines where line.Skipped is null or "invalid" select line.Text];
         if (addresses.Count is 0 or > MaxAddresses)
         {
             return context.Fail(context.Say("Enter between 1 and {0} addresses.", MaxAddresses));
@@ -62,6 +66,12 @@ internal static class InvitationForm
             : results.Count == 1 ? context.Give(message)
             : Results.Text($"{title}\n{note}\n\n{message}");
     }
+
+    /// <summary>The API would take an address with a bullet before it. One such as admin@localhost is meant.</summary>
+    private static bool IsUnclear(ListedAddress line) =>
+        line.Cause is ListCauses.NoAddress
+            ? EmailAddress.IsValid(line.Text) && line.Text.Split('@')[^1].Contains('.')
+            : line.Cause is not null;
 
     private static string Refusal(HttpContext context, InvitationOutcome result) =>
         result.Status switch

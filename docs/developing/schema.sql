@@ -24,6 +24,7 @@ create table account_links (
 );
 CREATE INDEX account_links_creator ON account_links USING btree (created_by);
 CREATE INDEX account_links_due ON account_links USING btree (mail_due) WHERE mail_due IS NOT NULL;
+CREATE INDEX account_links_mailbox ON account_links USING btree (mailbox_of(email)) WHERE kind = 'invitation'::text;
 CREATE INDEX account_links_user ON account_links USING btree (user_id);
 CREATE UNIQUE INDEX account_links_invited ON account_links USING btree (lower(email)) WHERE kind = 'invitation'::text;
 
@@ -291,6 +292,7 @@ create table group_members (
     by_sso boolean not null default false,
     hides_email boolean not null default false,
     lapses_at timestamp with time zone,
+    listed_name text,
     PRIMARY KEY (group_id, user_id),
     FOREIGN KEY (group_id) REFERENCES groups(id) ON DELETE CASCADE,
     FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE,
@@ -720,6 +722,8 @@ create table offers (
     created_at timestamp with time zone not null default now(),
     expires_at timestamp with time zone not null,
     language text,
+    listed_name text,
+    joins_as_viewer boolean not null default false,
     PRIMARY KEY (id),
     UNIQUE (mailed_hash),
     FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE,
@@ -739,6 +743,7 @@ CREATE INDEX offers_channel ON offers USING btree (channel_id);
 CREATE INDEX offers_creator ON offers USING btree (created_by);
 CREATE INDEX offers_due ON offers USING btree (mail_due) WHERE mail = 'pending'::text;
 CREATE INDEX offers_group ON offers USING btree (group_id, id);
+CREATE INDEX offers_mailbox ON offers USING btree (mailbox_of(email));
 CREATE INDEX offers_playlist ON offers USING btree (playlist_id);
 CREATE INDEX offers_video ON offers USING btree (video_id);
 CREATE UNIQUE INDEX offers_address ON offers USING btree (lower(email), COALESCE(group_id::text, video_id::text, playlist_id::text, channel_id));
@@ -1199,6 +1204,9 @@ create table users (
     CHECK (role = ANY (ARRAY['viewer'::text, 'user'::text, 'admin'::text]))
 );
 CREATE INDEX users_closed ON users USING btree (closed_at) WHERE closed_at IS NOT NULL;
+CREATE INDEX users_mailbox ON users USING btree (mailbox_of(email));
+CREATE INDEX users_unusual_email ON users USING btree (id) WHERE lower(email) <> mailbox_of(email);
+CREATE TRIGGER keep_mailboxes_unique BEFORE INSERT OR UPDATE OF email ON users FOR EACH ROW EXECUTE FUNCTION keep_mailboxes_unique();
 CREATE UNIQUE INDEX users_email ON users USING btree (lower(email));
 
 create table video_history (
@@ -1683,6 +1691,26 @@ begin
     return new;
 end $function$;
 
+CREATE OR REPLACE FUNCTION public.keep_mailboxes_unique()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'public', 'pg_temp'
+AS $function$
+declare
+    mailbox constant text := mailbox_of(new.email);
+begin
+    if mailbox ~ 'xn--|[^ -~]' then -- new accounts get any other address in one spelling, which users_email guards
+        perform pg_advisory_xact_lock(hashtextextended(mailbox, 0));
+    end if;
+    if lower(new.email) = lower(old.email) or not exists (
+        select from users where mailbox_of(email) = mailbox and id <> new.id and lower(email) <> lower(new.email)) then
+        return new;
+    elsif tg_op = 'UPDATE' then
+        raise unique_violation using message = 'Another account has this address.';
+    end if;
+    return null;
+end $function$;
+
 CREATE OR REPLACE FUNCTION public.keep_playlist_entries()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -1693,6 +1721,65 @@ begin
     delete from playlist_entries where playlist_id = new.id and video_id <> all(new.video_ids);
     insert into playlist_entries (playlist_id, video_id) select new.id, unnest(new.video_ids) on conflict do nothing;
     return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION public.mailbox_of(address text)
+ RETURNS text
+ LANGUAGE plpgsql
+ IMMUTABLE PARALLEL SAFE STRICT
+AS $function$
+declare
+    label text; labels text[]; encoded text; points integer[];
+    point integer; target integer; last integer; delta integer; bias integer; done integer; basic integer;
+    rest integer; k integer; t integer;
+    digits constant text := 'abcdefghijklmnopqrstuvwxyz0123456789';
+begin
+    if octet_length(address) = length(address) then
+        return lower(rtrim(btrim(address), '.'));
+    end if;
+
+    address := regexp_replace(address,
+        '[\u00AD\u034F\u061C\u115F\u1160\u17B4\u17B5\u180B-\u180F\u200B-\u200F\u202A-\u202E\u2060-\u206F\u3164\uFE00-\uFE0F\uFEFF\uFFA0]',
+        '', 'g');
+    address := translate(address,
+        U&'\3002\FF61\2010\2011\2018\2019' || (select string_agg(chr(65248 + code), '') from generate_series(33, 126) code),
+        '..--''''' || (select string_agg(chr(code), '') from generate_series(33, 126) code));
+    address := lower(rtrim(btrim(normalize(address), U&' \00A0\2007\202F\3000'), '.'));
+
+    foreach label in array string_to_array(substring(address from '[^@]*$'), '.') loop
+        encoded := regexp_replace(label, '[^\u0001-\u007F]', '', 'g');
+        if encoded = label or length(label) > 63 then
+            encoded := label;
+        else
+            points := array(select ascii(letter) from regexp_split_to_table(label, '') letter);
+            basic := length(encoded); done := basic; last := 128; delta := 0; bias := 72;
+            encoded := 'xn--' || encoded || case when basic > 0 then '-' else '' end;
+            for target in select distinct code from unnest(points) code where code > 127 order by 1 loop
+                delta := delta + (target - last) * (done + 1);
+                foreach point in array points loop
+                    delta := delta + (point < target)::integer;
+                    continue when point <> target;
+                    rest := delta; k := 36;
+                    loop
+                        t := least(26, greatest(1, k - bias));
+                        exit when rest < t;
+                        encoded := encoded || substr(digits, 1 + t + (rest - t) % (36 - t), 1);
+                        rest := (rest - t) / (36 - t); k := k + 36;
+                    end loop;
+                    encoded := encoded || substr(digits, 1 + rest, 1);
+                    delta := delta / case when done = basic then 700 else 2 end;
+                    done := done + 1; delta := delta + delta / done; k := 0;
+                    while delta > 455 loop
+                        delta := delta / 35; k := k + 36;
+                    end loop;
+                    bias := k + 36 * delta / (delta + 38); delta := 0;
+                end loop;
+                delta := delta + 1; last := target + 1;
+            end loop;
+        end if;
+        labels := labels || encoded;
+    end loop;
+    return regexp_replace(address, '[^@]*$', '') || coalesce(array_to_string(labels, '.'), '');
 end $function$;
 
 CREATE OR REPLACE FUNCTION public.measure_usage()

@@ -71,7 +71,8 @@ public sealed class MailServer : MessageStore, IAsyncDisposable
         Last = $"{message.Subject}\n{message.TextBody}".ReplaceLineEndings("\n").Trim();
         var recipient = transaction.To.Single();
         var response = Defers ? new(SmtpReplyCode.Aborted, $"Suspicious: {link}") : SmtpResponse.Ok;
-        Inbox($"{recipient.User}@{recipient.Host}").Enqueue(link);
+        var domain = message.To.Mailboxes.Single().GetAddress(idnEncode: true).Split('@')[^1]; // SmtpServer reads the envelope as ASCII
+        Inbox($"{recipient.User}@{domain}").Enqueue(link);
         return response;
     }
 

@@ -36,6 +36,17 @@ public sealed class AccessPageTests(Site site) : IClassFixture<Site>
         Assert.DoesNotContain(absent, html, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("[]", false)]
+    [InlineData("""[{"email":"lea@xn--schle-mva.example"}]""", true)]
+    public async Task Admins_are_warned_of_accounts_with_one_address(string users, bool isWarned)
+    {
+        SignInAs("admin");
+        site.Answer("/api/v1/users", 200, $$"""{"users":{{users}}}""");
+        var (_, html, _) = await site.OpenAsync("/users");
+        Assert.Equal(isWarned, html.Contains("href=\"/users?duplicates=true\"", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_viewer_is_offered_no_upload()
     {

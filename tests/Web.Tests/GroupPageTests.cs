@@ -13,6 +13,8 @@ public sealed class GroupPageTests(Site site) : IClassFixture<Site>
     [InlineData(Page, "viewer", "null", "You are a member", "Add people")]
     [InlineData(Page, "viewer", "1", "Remove pupil@example.com", "Delete group")]
     [InlineData(Page, "admin", "1", "data-copy=\"new@example.com&#x9;http://", "<7b>")]
+    [InlineData(Page, "viewer", "1", "name=\"accountRole\" value=\"viewer\"", "value=\"user\" checked")]
+    [InlineData("/web/accept", "", "1", "inputmode=\"email\"", "type=\"email\"")]
     [InlineData("/web/accept", "viewer", "1", "/web/offers/accept", "/web/offers/join")]
     [InlineData("/web/accept", "", "1", "/web/offers/join", "/web/offers/accept")]
     public async Task A_page_shows_what_the_role_allows(string page, string role, string count, string shown, string absent)
@@ -27,6 +29,9 @@ public sealed class GroupPageTests(Site site) : IClassFixture<Site>
     [Theory]
     [InlineData($"{Page}/members", "addresses", "Bob", "Line 2: Bob")]
     [InlineData($"{Page}/members", "addresses", " ", "Either enter addresses")]
+    [InlineData($"{Page}/members/preview", "addresses", "a", "Add 1 person")]
+    [InlineData($"{Page}/members/preview", "addresses", "a", "{\"name\":\"nameColumn\",\"value\":\"Vorname\"")]
+    [InlineData($"{Page}/members/preview", "column", "Email", "Either enter addresses")]
     [InlineData("/offers/check", "token", "abc", "You are invited to watch Zoo.")]
     [InlineData("/offers/accept", "token", "abc", $"/playlists/{Id}")]
     public async Task A_form_says_what_happened(string action, string field, string value, string expected)
@@ -49,6 +54,14 @@ public sealed class GroupPageTests(Site site) : IClassFixture<Site>
         site.Answer("/api/v1/auth/offer/accept", 200, Offered);
         site.Answer("/api/v1/groups", 200, $$"""{"groups":[{{group}}]}""");
         site.Answer($"/api/v1{Page}", 200, group);
+        site.Answer(
+            $"/api/v1{Page}/members/preview",
+            200,
+            """
+            {"sheets":[],"column":"Email","lines":[{"line":2,"text":"a@example.com","outcome":"ready"}],
+             "columns":[{"name":"Vorname","example":"Ada"},{"name":"Email","example":"a@example.com","has_addresses":true}]}
+            """
+        );
         site.Answer($"/api/v1{Page}/offers", 200, """{"offers":[{"email":"new@example.com","url":"/web/accept#abc","mail":"none"}]}""");
         site.Answer(
             $"/api/v1{Page}/members",

@@ -25,6 +25,16 @@ public sealed class InvitationFormTests(Site site) : IClassFixture<Site>
         Assert.Matches(message, (string?)shown["message"]);
     }
 
+    [Theory]
+    [InlineData("ada berg@b.test", "Line 2: The text beside")]
+    [InlineData("-ada@b.test", "Line 2: It has no valid")]
+    public async Task An_ambiguous_line_sends_no_invitation(string line, string refusal)
+    {
+        using var response = await site.PostAsync("/web/invitations", Page, ("email", $"c@b.test\n{line}"), ("role", "viewer"));
+        Assert.Contains(refusal, await response.Content.ReadAsStringAsync(Ct), StringComparison.Ordinal);
+        Assert.NotEqual(Batch, site.Asked.Last().Path);
+    }
+
     [Fact]
     public async Task Too_long_a_list_sends_no_invitation()
     {

@@ -9,9 +9,10 @@ public sealed class LanguageStore(LifecycleDatabase database)
     /// <summary>Finds the language for the mail of a link or an offer: the recipient's, else the request's, else the sender's.</summary>
     public Task<string?> FindForMailAsync(Guid id, CancellationToken ct) =>
         database.Source.ScalarAsync<string>(
-            """
+            $"""
             select coalesce(
-                (select language from users where id = l.user_id), (select language from users where lower(email) = lower(l.email)),
+                (select language from users where id = l.user_id),
+                (select language from users u where {AddressSql.Same("u.email", "l.email")}),
                 l.language, (select language from users where id = l.created_by))
             from (select user_id, email, language, created_by from account_links where id = $1
                 union all select null, email, language, created_by from offers where id = $1) l

@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Addresses;
+
 namespace Lifecycle.Store.Accounts;
 
 /// <summary>Creates, finds and revokes links. <see cref="LinkRedemption"/> uses them.</summary>
@@ -13,9 +15,12 @@ public sealed class LinkStore(LifecycleDatabase database)
             return null;
         }
 
+        email = EmailAddress.Clean(email);
         var token = AccountLink.NewToken();
         var link = await transaction.Connection.FirstAsync(
             $"""
+            with respelled as (
+                delete from account_links where kind = 'invitation' and mailbox_of(email) = mailbox_of($2) and lower(email) <> lower($2))
             insert into account_links (id, kind, email, role, created_by, shown_hash, expires_at, mail_due, language)
             values ($1, 'invitation', $2, $3, $4, $5, now() + $6, case when $7 then now() end, $8::text)
             on conflict (lower(email)) where kind = 'invitation' do update set id = $1, email = $2, role = $3, created_by = $4,
@@ -72,14 +77,14 @@ public sealed class LinkStore(LifecycleDatabase database)
         await using var transaction = await database.BeginAsync(ct);
         var id = Guid.CreateVersion7();
         await transaction.Connection.ExecuteAsync(
-            """
+            $"""
             insert into account_links (id, kind, email, role, user_id, expires_at, mail_due, language)
-            select $1, $2, coalesce(u.email, $3), 'user', coalesce($4::uuid, u.id), now() + $5,
+            select $1, $2, coalesce(u.email, $7), 'user', coalesce($4::uuid, u.id), now() + $5,
                 case when ($2 = 'reset' and u.password_hash <> '' and u.disabled_at is null) or ($2 <> 'reset' and u.id is null)
                     then now() end, $6::text
-            from (select) one left join users u on lower(u.email) = lower($3)
+            from (select) one left join users u on {AddressSql.Same("u.email", "$3")}
             """,
-            [id, AccountLink.NameOf(kind), email, userId, life, transaction.Actor?.Language],
+            [id, AccountLink.NameOf(kind), email, userId, life, transaction.Actor?.Language, EmailAddress.Clean(email)],
             ct
         );
         await transaction.AuditAsync("link.request", id, [("kind", AccountLink.NameOf(kind)), ("email", email)], ct);

@@ -94,10 +94,11 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
     {
         await transaction.AuditAsync("user.delete", user.Id, [("email", user.Email)], ct);
         await EvictAsync(ct);
+        await ExecuteAsync(AddressSql.WithdrawTwinOffers, ct);
         await transaction.Connection.ExecuteAsync(
-            """
+            $"""
             with ungrouped as (delete from group_members where user_id = $1), revoked as (delete from grants where user_id = $1),
-                withdrawn as (delete from offers where lower(email) = lower($2)
+                withdrawn as (delete from offers o where {AddressSql.Same("o.email", "$2")}
                     and lower($2) = (select verified_email from users where id = $1))
             update users set closed_at = now(), role = 'user', email = id || '@closed.invalid', verified_email = null where id = $1
             """,

@@ -19,9 +19,10 @@ internal static class OfferedRights
     public static async Task VerifyAsync(LifecycleTransaction transaction, User user, string provedEmail, CancellationToken ct)
     {
         var offers = await transaction.Connection.ListAsync(
-            """
-            with verified as (update users set verified_email = lower(email) where id = $1 and lower(email) = lower($2) returning id)
-            select id from offers where lower(email) = lower($2) and exists (table verified) order by id
+            $"""
+            with verified as (
+                update users u set verified_email = lower(email) where id = $1 and {AddressSql.Same("u.email", "$2")} returning email)
+            select o.id from verified v join offers o on {AddressSql.Same("o.email", "v.email")} order by o.id
             """,
             [user.Id, provedEmail],
             row => row.GetGuid(0),
@@ -52,10 +53,11 @@ internal static class OfferedRights
             $"""
             with taken as (delete from offers o where o.id = $1 and {IsOpen} returning o.*),
             joined as (
-                insert into group_members as m (group_id, user_id, role, offered_to)
-                select group_id, $2, role, lower(email) from taken where group_id is not null
+                insert into group_members as m (group_id, user_id, role, offered_to, listed_name)
+                select group_id, $2, role, lower(email), listed_name from taken where group_id is not null
                 on conflict (group_id, user_id) do update
                 set by_sso = false, lapses_at = null, offered_to = coalesce(m.offered_to, excluded.offered_to),
+                    listed_name = coalesce(excluded.listed_name, m.listed_name),
                     role = case when excluded.role = 'manager' then 'manager' else m.role end),
             raised as (
                 update grants g set role = t.role from taken t where g.user_id = $2 and t.role = 'editor'

@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Addresses;
+
 namespace Lifecycle.Store.Accounts;
 
 public static class AccountStoreServices
@@ -9,10 +11,15 @@ public static class AccountStoreServices
 
 public sealed record SignInMethods(bool HasPassword, bool HasIdentity);
 
-/// <summary>Stores the accounts. Email addresses are compared case-insensitively.</summary>
+/// <summary>Stores the accounts. All spellings of an email address name one account (ADR 78).</summary>
 public sealed partial class UserStore(LifecycleDatabase database)
 {
     internal const string Columns = "id, email, role, api_key_version, tier, daily_quota, created_at, disabled_at is not null";
+
+    private const string Duplicates = """
+        select unnest(array[a.id, b.id]) from users a join users b on mailbox_of(b.email) = mailbox_of(a.email) and b.id <> a.id
+        where lower(a.email) <> mailbox_of(a.email)
+        """;
 
     /// <returns>The account, or <see langword="null"/> if the address is already registered.</returns>
     public async Task<User?> CreateAsync(string email, string passwordHash, Role role, CancellationToken ct)
@@ -23,8 +30,19 @@ public sealed partial class UserStore(LifecycleDatabase database)
         return user;
     }
 
-    public Task<User?> FindAsync(string email, CancellationToken ct) =>
-        database.Source.FirstAsync($"select {Columns} from users where lower(email) = lower($1) and closed_at is null", [email], Map, ct);
+    public async Task<User?> FindAsync(string email, CancellationToken ct) => await FindAllAsync(email, ct) is [var user, ..] ? user : null;
+
+    /// <summary>Finds more than one only if accounts of 1.0.0 share the address. The one with this spelling comes first.</summary>
+    public async Task<IReadOnlyList<User>> FindAllAsync(string email, CancellationToken ct) =>
+        await database.Source.ListAsync(
+            $"""
+            select {Columns} from users where mailbox_of(email) = mailbox_of($1) and closed_at is null
+            order by lower(email) = lower($1) desc, id limit 4
+            """,
+            [email],
+            Map,
+            ct
+        );
 
     public Task<User?> FindAsync(Guid id, CancellationToken ct) =>
         database.Source.FirstAsync($"select {Columns} from users where id = $1 and closed_at is null", [id], Map, ct);
@@ -44,11 +62,13 @@ public sealed partial class UserStore(LifecycleDatabase database)
 
     /// <summary>Newest first.</summary>
     /// <param name="part">What the address must contain.</param>
+    /// <param name="onlyDuplicates">Lists only accounts whose address another account has in another spelling.</param>
     /// <param name="below">The last id of the previous page, or null for the first page.</param>
-    public async Task<IReadOnlyList<User>> ListAsync(string part, Guid? below, int most, CancellationToken ct) =>
+    public async Task<IReadOnlyList<User>> ListAsync(string part, bool onlyDuplicates, Guid? below, int most, CancellationToken ct) =>
         await database.Source.ListAsync(
             $"""
-            select {Columns} from users where closed_at is null and ($1::uuid is null or id < $1) and strpos(lower(email), lower($3)) > 0
+            select {Columns} from users where closed_at is null and ($1::uuid is null or id < $1) and {AddressSql.Matches("email", "$3")}
+            {(onlyDuplicates ? $"and id = any(array({Duplicates}))" : "")}
             order by id desc limit $2
             """,
             [below, most, part],
@@ -130,7 +150,7 @@ public sealed partial class UserStore(LifecycleDatabase database)
             insert into users (id, email, password_hash, role) values ($1, $2, $3, $4) on conflict (lower(email)) do nothing
             returning {Columns}
             """,
-            [Guid.CreateVersion7(), email, passwordHash, role.Name()],
+            [Guid.CreateVersion7(), EmailAddress.Clean(email), passwordHash, role.Name()],
             Map,
             ct
         );
@@ -158,6 +178,8 @@ public sealed partial class UserStore(LifecycleDatabase database)
     /// <returns>Null if another account has the address. The transaction has failed then.</returns>
     internal static async Task<User?> SetEmailAsync(LifecycleTransaction transaction, Guid id, string email, CancellationToken ct)
     {
+        email = EmailAddress.Clean(email);
+        await transaction.Connection.ExecuteAsync(AddressSql.WithdrawTwinOffers, [id], ct);
         await transaction.AuditAsync("user.change_email", id, [("email", email)], ct);
         try
         {

@@ -62,6 +62,7 @@ grant select on grantees, user_grants, granted_videos, linked_videos to streamin
 revoke execute on all functions in schema public from public;
 grant execute on function refuse_older_release to public;
 grant execute on function hold_playlists, want_segment to streaming_api;
+grant execute on function mailbox_of to upload_api; -- by name, so that the grants of 1.0.0 leave it in place
 
 grant select, insert, delete on live_parts to processing_worker;
 grant select on live_parts to streaming_api;

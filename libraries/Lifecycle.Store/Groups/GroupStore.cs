@@ -1,7 +1,8 @@
 namespace Lifecycle.Store.Groups;
 
 /// <param name="Role">The reader's role, or null if the reader is no member.</param>
-public sealed record Group(Guid Id, string Name, string? Role, int MemberCount, DateTimeOffset CreatedAt)
+/// <param name="ListedName">The reader's name in the group's class list.</param>
+public sealed record Group(Guid Id, string Name, string? Role, int MemberCount, DateTimeOffset CreatedAt, string? ListedName)
 {
     public const string Member = "member";
     public const string Manager = "manager";
@@ -23,7 +24,7 @@ public enum GroupOutcome
 public sealed class GroupStore(LifecycleDatabase database)
 {
     private const string Select = """
-        select g.id, g.name, m.role, (select count(*)::integer from group_members where group_id = g.id), g.created_at
+        select g.id, g.name, m.role, (select count(*)::integer from group_members where group_id = g.id), g.created_at, m.listed_name
         from groups g left join group_members m on m.group_id = g.id and m.user_id = $1
         """;
 
@@ -54,7 +55,14 @@ public sealed class GroupStore(LifecycleDatabase database)
         ChangeAsync("group.delete", "delete from groups where id = $1 returning name", [id], ct);
 
     private static Group Map(NpgsqlDataReader row) =>
-        new(row.GetGuid(0), row.GetString(1), row.GetNullable<string>(2), row.GetInt32(3), row.GetFieldValue<DateTimeOffset>(4));
+        new(
+            row.GetGuid(0),
+            row.GetString(1),
+            row.GetNullable<string>(2),
+            row.GetInt32(3),
+            row.GetFieldValue<DateTimeOffset>(4),
+            row.GetNullable<string>(5)
+        );
 
     /// <param name="parameters">The first is the group's id.</param>
     private async Task<GroupOutcome> ChangeAsync(string action, string sql, object[] parameters, CancellationToken ct)

@@ -1,3 +1,4 @@
+using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Offers;
 
 namespace Lifecycle.Store.Groups;
@@ -27,8 +28,17 @@ internal sealed class LockedGroup(LifecycleTransaction transaction, GroupEditor 
             ct
         );
 
-    public Task<Offer> OfferAsync(string email, string role, CancellationToken ct) =>
-        OfferStore.CreateAsync(transaction, OfferTarget.Group(editor.GroupId), email, role, editor.UserId, editor.SendsMail, ct);
+    public Task<Offer> OfferAsync(ListedPerson person, string role, CancellationToken ct) =>
+        OfferStore.CreateAsync(
+            transaction,
+            OfferTarget.Group(editor.GroupId),
+            person.Email,
+            role,
+            editor.UserId,
+            editor.SendsMail,
+            person,
+            ct
+        );
 
     /// <summary>Sets a membership by hand, so that single sign-on no longer removes it.</summary>
     public async Task SetAsync(Guid userId, string role, bool hidesEmail, CancellationToken ct)
@@ -44,11 +54,21 @@ internal sealed class LockedGroup(LifecycleTransaction transaction, GroupEditor 
         await transaction.AuditAsync("group.set_member", editor.GroupId, [("user_id", $"{userId}"), ("role", role)], ct);
     }
 
+    public Task NameAsync(Guid[] userIds, string[] names, CancellationToken ct) =>
+        transaction.Connection.ExecuteAsync(
+            """
+            update group_members m set listed_name = n.name from unnest($2::uuid[], $3::text[]) n (user_id, name)
+            where m.group_id = $1 and m.user_id = n.user_id
+            """,
+            [editor.GroupId, userIds, names],
+            ct
+        );
+
     /// <summary>Also withdraws the offers with which the account could return.</summary>
     public async Task RemoveAsync(Guid userId, CancellationToken ct)
     {
         await transaction.Connection.ExecuteAsync(
-            "delete from offers where group_id = $1 and lower(email) = (select lower(email) from users where id = $2)",
+            $"""delete from offers o using users u where o.group_id = $1 and u.id = $2 and {AddressSql.Same("o.email", "u.email")}""",
             [editor.GroupId, userId],
             ct
         );

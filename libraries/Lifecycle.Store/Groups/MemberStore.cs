@@ -1,3 +1,4 @@
+using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Offers;
 
 namespace Lifecycle.Store.Groups;
@@ -10,7 +11,8 @@ public sealed record GroupMember(
     string? DisplayName,
     string Role,
     bool IsBySso,
-    DateTimeOffset CreatedAt
+    DateTimeOffset CreatedAt,
+    string? ListedName
 );
 
 /// <param name="Offer">Null if the address belongs to a member now.</param>
@@ -22,15 +24,15 @@ public sealed class MemberStore(LifecycleDatabase database)
     private const string IsVerified = "(u.verified_email = lower(u.email)) is true";
 
     /// <summary>The newest accounts come first.</summary>
-    /// <param name="part">What the address or the display name must contain.</param>
+    /// <param name="part">What the address or a name must contain.</param>
     public async Task<IReadOnlyList<GroupMember>> ListAsync(GroupEditor editor, string part, Guid? below, int most, CancellationToken ct) =>
         await database.Source.ListAsync(
             $"""
-            select u.id, shown.email, {IsVerified}, u.display_name, m.role, m.by_sso, m.created_at
+            select u.id, shown.email, {IsVerified}, u.display_name, m.role, m.by_sso, m.created_at, m.listed_name
             from group_members m join users u on u.id = m.user_id,
                 lateral (select case when $2 or not m.hides_email then u.email end) shown (email)
             where m.group_id = $1 and ($4::uuid is null or m.user_id < $4)
-                and strpos(lower(concat(shown.email, ' ', u.display_name)), lower($3)) > 0
+                and ({AddressSql.Matches("shown.email", "$3")} or strpos(lower(concat(u.display_name, ' ', m.listed_name)), lower($3)) > 0)
             order by m.user_id desc limit $5
             """,
             [editor.GroupId, editor.IsAdmin, part, below, most],
@@ -41,7 +43,8 @@ public sealed class MemberStore(LifecycleDatabase database)
                 row.GetNullable<string>(3),
                 row.GetString(4),
                 row.GetBoolean(5),
-                row.GetFieldValue<DateTimeOffset>(6)
+                row.GetFieldValue<DateTimeOffset>(6),
+                row.GetNullable<string>(7)
             ),
             ct
         );
@@ -49,7 +52,7 @@ public sealed class MemberStore(LifecycleDatabase database)
     /// <summary>Adds all addresses or none. Members keep their roles.</summary>
     public async Task<(GroupOutcome Outcome, Dictionary<string, AddedAddress> Added)> AddAsync(
         GroupEditor editor,
-        string[] emails,
+        IReadOnlyList<ListedPerson> listed,
         string role,
         CancellationToken ct
     )
@@ -62,26 +65,35 @@ public sealed class MemberStore(LifecycleDatabase database)
 
         var people = await transaction.Connection.ListAsync(
             $"""
-            select typed, u.id, u.id is not null, case when u.id is null then accepted.role else m.role end, m.by_sso is true
-            from unnest($2::text[]) typed left join users u on lower(u.email) = lower(typed) and {IsVerified}
+            select typed.place::integer - 1, coalesce(u.id, accepted.user_id), u.id is not null,
+                case when u.id is null then accepted.role else m.role end, m.by_sso is true
+            from unnest($2::text[]) with ordinality typed (email, place)
+            left join users u on {AddressSql.Same("u.email", "typed.email")} and {IsVerified}
             left join group_members m on m.group_id = $1 and m.user_id = u.id
-            left join group_members accepted on accepted.group_id = $1 and accepted.offered_to = lower(typed)
+            left join group_members accepted on accepted.group_id = $1 and {AddressSql.Same("accepted.offered_to", "typed.email")}
             """,
-            [editor.GroupId, emails],
-            row => (row.GetString(0), row.GetNullable<Guid>(1), row.GetBoolean(2), row.GetNullable<string>(3), row.GetBoolean(4)),
+            [editor.GroupId, listed.Select(person => person.Email).ToArray()],
+            row => (listed[row.GetInt32(0)], row.GetNullable<Guid>(1), row.GetBoolean(2), row.GetNullable<string>(3), row.GetBoolean(4)),
             ct
         );
         Dictionary<string, AddedAddress> added = [];
-        foreach (var (email, userId, isVerified, held, isBySso) in people)
+        Dictionary<Guid, string> names = [];
+        foreach (var (person, userId, isVerified, held, isBySso) in people)
         {
             if (held is null ? isVerified : isBySso)
             {
                 await group.SetAsync(userId, held ?? role, hidesEmail: false, ct);
             }
 
-            added[email] = new(held is not null, held is null && !isVerified ? await group.OfferAsync(email, role, ct) : null);
+            var offer = held is null && !isVerified ? await group.OfferAsync(person, role, ct) : null;
+            added[person.Email] = new(held is not null, offer);
+            if (offer is null && person.Name is { } name)
+            {
+                names[userId] = name;
+            }
         }
 
+        await group.NameAsync([.. names.Keys], [.. names.Values], ct);
         if (await group.IsOverfullAsync(ct))
         {
             return (GroupOutcome.Full, []);

@@ -1,3 +1,5 @@
+using Lifecycle.Store.Accounts;
+
 namespace Lifecycle.Store.Moderation;
 
 public sealed record AccountName(Guid Id, string Email);
@@ -11,8 +13,11 @@ public sealed class AccountNames(LifecycleDatabase database)
         string.IsNullOrWhiteSpace(account) ? null
         : Guid.TryParse(account, out var id) ? id
         : account.Contains('\0') ? Guid.AllBitsSet
-        : await database.Source.ScalarAsync<Guid?>("select id from users where lower(email) = lower($1)", [account.Trim()], ct)
-            ?? Guid.AllBitsSet;
+        : await database.Source.ScalarAsync<Guid?>(
+            $"""select id from users u where {AddressSql.Same("u.email", "$1")}""",
+            [account.Trim()],
+            ct
+        ) ?? Guid.AllBitsSet;
 
     /// <returns>A lookup that knows these accounts.</returns>
     public async Task<Func<Guid?, AccountName?>> ReadAsync(IEnumerable<Guid?> accounts, CancellationToken ct)

@@ -22,6 +22,10 @@ public sealed record OfferTarget
     public static OfferTarget Channel(string id) => new("channel", id);
 }
 
+/// <summary>A line of a class list. Null keeps what an earlier list has said.</summary>
+/// <param name="JoinsAsViewer">Whether an account that the offer's link creates can only watch.</param>
+public sealed record ListedPerson(string Email, string? Name, bool? JoinsAsViewer);
+
 /// <summary>A membership or a grant that waits until its link is used, or its address is verified.</summary>
 /// <param name="Mail"><c>none</c>, <c>pending</c>, <c>sent</c> or <c>failed</c>.</param>
 /// <param name="Title">Of the target.</param>
@@ -36,14 +40,17 @@ public sealed record Offer(
     DateTimeOffset CreatedAt,
     DateTimeOffset ExpiresAt,
     string Mail,
-    string Title
+    string Title,
+    string? ListedName,
+    bool JoinsAsViewer
 )
 {
     internal const string Columns = """
         o.id, o.group_id, o.video_id, o.playlist_id, o.channel_id, o.email, o.role, o.created_by,
         (select role = 'admin' from users where id = o.created_by), o.salt, o.created_at, o.expires_at, o.mail,
         coalesce((select name from groups where id = o.group_id), (select coalesce(title, file_name) from videos where id = o.video_id),
-            (select title from playlists where id = o.playlist_id), (select title from channels where id = o.channel_id), '')
+            (select title from playlists where id = o.playlist_id), (select title from channels where id = o.channel_id), ''),
+        o.listed_name, o.joins_as_viewer
         """;
 
     internal static Offer Map(NpgsqlDataReader row) =>
@@ -61,6 +68,8 @@ public sealed record Offer(
             row.GetFieldValue<DateTimeOffset>(10),
             row.GetFieldValue<DateTimeOffset>(11),
             row.GetString(12),
-            row.GetString(13)
+            row.GetString(13),
+            row.GetNullable<string>(14),
+            row.GetBoolean(15)
         );
 }

@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
 
 namespace Lifecycle.Store.Offers;
@@ -17,24 +18,46 @@ public sealed class OfferStore(LifecycleDatabase database)
         string role,
         Guid createdBy,
         bool sendsMail,
+        ListedPerson? person,
         CancellationToken ct
     )
     {
-        await transaction.Connection.ExecuteAsync(
-            $"delete from offers o where {target.Column} = $1 and lower(email) = lower($2) and ({OfferedRights.IsOpen}) is not true",
-            [target.Id, email],
-            ct
-        );
+        // An open offer keeps its spelling. One to either of two accounts with the same address must not be cleaned into the other's.
+        var same = $"o.{target.Column} = $1 and {AddressSql.Same("o.email", "$2")}";
+        email = (
+            await transaction.Connection.ScalarAsync<string>(
+                $"""
+                with lapsed as (delete from offers o where {same} and ({OfferedRights.IsOpen}) is not true)
+                select coalesce((select min(email) from offers o where {same} and {OfferedRights.IsOpen}),
+                    (select $2 from users where mailbox_of(email) = mailbox_of($2)
+                        having count(*) > 1 and bool_or(lower(email) = lower($2))), $3)
+                """,
+                [target.Id, email, EmailAddress.Clean(email)],
+                ct
+            )
+        )!;
         var offer = await transaction.Connection.FirstAsync(
             $"""
-            insert into offers as o (id, {target.Column}, email, role, created_by, mail, expires_at, language)
-            values ($1, $2, $3, $4, $5, $6, now() + $7, $8::text)
+            insert into offers as o (id, {target.Column}, email, role, created_by, mail, expires_at, language, listed_name, joins_as_viewer)
+            values ($1, $2, $3, $4, $5, $6, now() + $7, $8::text, $9::text, $10::boolean is true)
             on conflict (lower(email), coalesce(group_id::text, video_id::text, playlist_id::text, channel_id))
             do update set role = $4, created_by = $5, expires_at = excluded.expires_at, language = excluded.language,
-                mail = case when o.mail = 'sent' then o.mail else $6 end
+                mail = case when o.mail = 'sent' then o.mail else $6 end,
+                listed_name = coalesce($9, o.listed_name), joins_as_viewer = coalesce($10, o.joins_as_viewer)
             returning {Offer.Columns}
             """,
-            [Guid.CreateVersion7(), target.Id, email, role, createdBy, sendsMail ? "pending" : "none", _life, transaction.Actor?.Language],
+            [
+                Guid.CreateVersion7(),
+                target.Id,
+                email,
+                role,
+                createdBy,
+                sendsMail ? "pending" : "none",
+                _life,
+                transaction.Actor?.Language,
+                person?.Name,
+                person?.JoinsAsViewer,
+            ],
             Offer.Map,
             ct
         );

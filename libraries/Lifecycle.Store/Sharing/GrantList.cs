@@ -1,3 +1,5 @@
+using Lifecycle.Store.Accounts;
+
 namespace Lifecycle.Store.Sharing;
 
 /// <summary>Reads grants, and finds those whom an owner names. Names match only as a whole, so accounts cannot be searched.</summary>
@@ -20,8 +22,8 @@ public sealed class GrantList(LifecycleDatabase database)
         database.Source.FirstAsync(
             $"""
             select id from users u
-            where lower(email) = lower($1) and closed_at is null and (verified_email = lower(email) or id = $2
-                or exists (select from grants g where g.{target.Column} = $3 and g.user_id = u.id and lower(g.email) = lower($1)))
+            where {AddressSql.Same("u.email", "$1")} and closed_at is null and (verified_email = lower(email) or id = $2
+                or exists (select from grants g where g.{target.Column} = $3 and g.user_id = u.id and {AddressSql.Same("g.email", "$1")}))
             """,
             [email, target.OwnerId, target.Key],
             row => (Guid?)row.GetGuid(0),

@@ -84,7 +84,7 @@ public sealed class GrantStore(LifecycleDatabase database)
             return (GrantOutcome.TargetChanged, null);
         }
 
-        var offer = await OfferStore.CreateAsync(transaction, target.ForOffers, email, role.Name(), createdBy, sendsMail, ct);
+        var offer = await OfferStore.CreateAsync(transaction, target.ForOffers, email, role.Name(), createdBy, sendsMail, null, ct);
         if (await IsOverLimitAsync(transaction, target, ofCourses: false, ct))
         {
             return (GrantOutcome.TooMany, null);

@@ -5,6 +5,10 @@ public sealed partial class VideoPlatformClient
     public IAsyncEnumerable<Account> ListUsersAsync(string? q = null, CancellationToken ct = default) =>
         PagesAsync<Account>(WithQuery("/api/v1/users", new { q }), "users", ct);
 
+    /// <summary>Lists the accounts whose address another account has in another spelling.</summary>
+    public IAsyncEnumerable<Account> ListDuplicateUsersAsync(CancellationToken ct = default) =>
+        PagesAsync<Account>("/api/v1/users?duplicates=true", "users", ct);
+
     public Task<Account> GetUserAsync(Guid userId, CancellationToken ct = default) =>
         SendAsync<Account>(new(Get, $"/api/v1/users/{userId}"), ct);
 

@@ -50,10 +50,26 @@ public sealed partial class VideoPlatformClient
         string? role = null,
         string? column = null,
         CancellationToken ct = default
+    ) => ImportGroupMembersAsync(groupId, list, new() { Role = role, Column = column }, ct);
+
+    /// <summary>Adds or invites the people of a class list.</summary>
+    /// <param name="list">Addresses as text, a CSV file or an .xlsx file.</param>
+    public Task<IReadOnlyList<MemberLine>> ImportGroupMembersAsync(
+        Guid groupId,
+        byte[] list,
+        MemberListOptions options,
+        CancellationToken ct = default
+    ) => ListAsync<MemberLine>(new(Post, WithQuery($"/api/v1/groups/{groupId}/members", options), new ByteArrayContent(list)), "lines", ct);
+
+    /// <summary>Shows whom <see cref="ImportGroupMembersAsync"/> would add, and changes nothing.</summary>
+    public Task<MemberListPreview> PreviewGroupMembersAsync(
+        Guid groupId,
+        byte[] list,
+        MemberListOptions options,
+        CancellationToken ct = default
     ) =>
-        ListAsync<MemberLine>(
-            new(Post, WithQuery($"/api/v1/groups/{groupId}/members", new { role, column }), new ByteArrayContent(list)),
-            "lines",
+        SendAsync<MemberListPreview>(
+            new(Post, WithQuery($"/api/v1/groups/{groupId}/members/preview", options), new ByteArrayContent(list)),
             ct
         );
 

@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Limiting;
@@ -184,8 +185,8 @@ internal static class AccountRoutes
             return Problems.InvalidField.ToResult("email and password are required.");
         }
 
-        var user = await users.FindAsync(email, ct);
-        return await check.RefuseAsync(email, user, password, http.Response, ct) ?? await issuer.BeginAsync(user!, http.Request, ct);
+        var (user, refusal) = await check.FindAsync(email, await users.FindAllAsync(email, ct), password, http.Response, ct);
+        return refusal ?? await issuer.BeginAsync(user!, http.Request, ct);
     }
 
     /// <summary>Ends every login, including this one, and invalidates the default key. Other keys stay valid.</summary>
@@ -233,7 +234,7 @@ internal static class AccountRoutes
         CancellationToken ct
     )
     {
-        if (!AddressRules.IsAddress(request.Email))
+        if (!EmailAddress.IsValid(request.Email))
         {
             return AddressRules.NoAddress;
         }

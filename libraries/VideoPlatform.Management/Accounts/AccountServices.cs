@@ -25,7 +25,7 @@ internal static class AccountServices
         );
         return services
             .AddAccountAuthentication()
-            .AddSingleton<IPasswordHasher<User>, PasswordHasher<User>>()
+            .AddSingleton<IPasswordHasher<User>, NormalizingHasher>()
             .AddSingleton<PasswordRules>()
             .AddSingleton<PasswordCheck>()
             .AddSingleton<RegistrationGuard>()
@@ -39,7 +39,7 @@ internal static class AccountServices
 
 /// <summary>
 /// Creates the configured admin, or makes the account with that address the admin. All replicas try; one succeeds. Warns if everyone or no
-/// one can get in.
+/// one can get in, or if accounts share an address.
 /// </summary>
 internal sealed partial class AdminAccount(
     UserStore users,
@@ -79,6 +79,11 @@ internal sealed partial class AdminAccount(
                     Log.NoAdmin(logger);
                 }
 
+                if (await users.ListAsync("", onlyDuplicates: true, null, 1, stoppingToken) is [_])
+                {
+                    Log.Duplicates(logger);
+                }
+
                 return;
             }
             catch (Exception exception) when (Outages.IsOutage(exception))
@@ -101,5 +106,8 @@ internal sealed partial class AdminAccount(
 
         [LoggerMessage(LogLevel.Warning, "There is no admin who could invite anyone. Set Accounts:AdminEmail and Accounts:AdminPassword")]
         public static partial void NoAdmin(ILogger logger);
+
+        [LoggerMessage(LogLevel.Warning, "Some accounts have the same email address in different spellings. The page Users lists them")]
+        public static partial void Duplicates(ILogger logger);
     }
 }

@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
 using VideoPlatform.Management.Mail;
 using VideoPlatform.Management.Requests;
@@ -74,7 +75,7 @@ internal static class InvitationBatch
 
         // A second invitation of an address would end its first one.
         List<InvitationResult> results = [];
-        foreach (var email in emails.Select(email => $"{email}".Trim()).Distinct(StringComparer.OrdinalIgnoreCase))
+        foreach (var email in emails.Select(email => $"{email}".Trim()).DistinctBy(EmailAddress.MailboxOf))
         {
             results.Add(await InviteAsync(email));
         }

@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
 using Microsoft.AspNetCore.Identity;
 using VideoPlatform.Management.Requests;
@@ -58,7 +59,7 @@ internal static class LinkRoutes
     public static ProblemResult? RefuseToJoin(AccountLink? link, AccountOptions options) =>
         (link?.Kind, options.Registration) switch
         {
-            (LinkKind.Invitation, not RegistrationMode.Closed) or (LinkKind.Registration, RegistrationMode.Open) => options.Refuse(
+            (LinkKind.Invitation, not RegistrationMode.Closed) or (LinkKind.Registration, RegistrationMode.Open) => options.RefuseStored(
                 link!.Email
             ),
             (LinkKind.Invitation or LinkKind.Registration, _) => Problems.RegistrationClosed.ToResult(),
@@ -101,7 +102,7 @@ internal static class LinkRoutes
         CancellationToken ct
     ) =>
         !options.Value.PasswordLogin ? LoginIssuer.PasswordsAreOff
-        : !AddressRules.IsAddress(request.Email) ? AddressRules.NoAddress
+        : !EmailAddress.IsWellFormed(request.Email) ? AddressRules.NoAddress
         : await mailed.RequestAsync(http, LinkKind.Reset, request.Email, null, ct);
 
     /// <summary>Works with passwords turned off too: the server's command must let an admin in while the provider is unavailable.</summary>

@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Limiting;
 using VideoPlatform.Management.Mail;
@@ -29,7 +30,7 @@ internal sealed class MailedLinks(
         var decision = await buckets.TakeAsync($"mail {ClientKey.Of(http.Connection.RemoteIpAddress)}", limits.Registration, ct);
         if (decision.Admitted)
         {
-            decision = await buckets.TakeAsync($"mail {kind} {credentials.PseudonymOf(email.ToLowerInvariant())}", _perRecipient, ct);
+            decision = await buckets.TakeAsync($"mail {kind} {credentials.PseudonymOf(EmailAddress.MailboxOf(email))}", _perRecipient, ct);
         }
 
         if (!decision.Admitted)

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Offers;
 
@@ -17,14 +18,14 @@ internal sealed record HeldOffer(Offer Offer, bool WasMailed)
     public Role? JoinsAs(AccountOptions options) =>
         options.Registration switch
         {
-            _ when options.Refuse(Offer.Email) is not null => null,
-            RegistrationMode.Open when WasMailed || !options.HasDomains => Role.User,
+            _ when options.RefuseStored(Offer.Email) is not null => null,
+            RegistrationMode.Open when WasMailed || !options.HasDomains => Offer.JoinsAsViewer ? Role.Viewer : Role.User,
             RegistrationMode.Invite when Offer.Target.IsGroup || Offer.IsByAdmin => Role.Viewer,
             _ => null,
         };
 
     /// <summary>Keeps a sender who tries the link from using it up.</summary>
-    public bool IsFor(User user) => Offer.CreatedBy != user.Id || Offer.Email.Equals(user.Email, StringComparison.OrdinalIgnoreCase);
+    public bool IsFor(User user) => Offer.CreatedBy != user.Id || EmailAddress.AreSame(Offer.Email, user.Email);
 }
 
 /// <summary>

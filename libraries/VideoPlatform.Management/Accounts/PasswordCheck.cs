@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Limiting;
 using Microsoft.AspNetCore.Identity;
@@ -22,37 +23,43 @@ internal sealed class PasswordCheck(
     /// <summary>Verified if the account does not exist, so that the login takes the same time.</summary>
     private readonly string _absentHash = hasher.HashPassword(null!, Guid.NewGuid().ToString());
 
-    public Task<IResult?> RefuseAsync(User user, string? password, HttpResponse response, CancellationToken ct) =>
+    public async Task<IResult?> RefuseAsync(User user, string? password, HttpResponse response, CancellationToken ct) =>
         password is { Length: > 0 and <= PasswordRules.MaxLength }
-            ? RefuseAsync(user.Email, user, password, response, ct)
-            : Task.FromResult<IResult?>(Problems.InvalidField.ToResult("The account's current password is required."));
+            ? (await FindAsync(user.Email, [user], password, response, ct)).Refusal
+            : Problems.InvalidField.ToResult("The account's current password is required.");
 
     /// <param name="email">The address as the client sent it.</param>
-    /// <param name="user">
-    /// The account with this address, or <see langword="null"/> if there is none; the response does not reveal which.
-    /// </param>
-    /// <returns>The refusal, or <see langword="null"/> if the password is correct.</returns>
-    public async Task<IResult?> RefuseAsync(string email, User? user, string password, HttpResponse response, CancellationToken ct)
+    /// <param name="accounts">Those with this address. The response does not reveal whether there are any.</param>
+    /// <returns>Either the first account that has this password, or a refusal.</returns>
+    public async Task<(User? User, IResult? Refusal)> FindAsync(
+        string email,
+        IReadOnlyList<User> accounts,
+        string password,
+        HttpResponse response,
+        CancellationToken ct
+    )
     {
-        var bucket = user is null
-            ? $"login {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(email.ToLowerInvariant())))}"
-            : $"login {user.Id}";
+        var bucket = accounts is [var first, ..]
+            ? $"login {first.Id}"
+            : $"login {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(EmailAddress.MailboxOf(email))))}";
         var decision = await buckets.TakeAsync(bucket, limits.Login, ct);
         if (!decision.Admitted)
         {
             metrics.Refused(decision.Limit.Policy);
             response.Show(decision);
-            return decision.ToRefusal();
+            return (null, decision.ToRefusal());
         }
 
-        var hash = await users.FindPasswordHashAsync(user?.Id ?? Guid.Empty, ct);
-        var verified = hasher.VerifyHashedPassword(null!, hash ?? _absentHash, password);
-        if (user is null || hash is null || verified == PasswordVerificationResult.Failed)
+        foreach (var user in accounts.DefaultIfEmpty())
         {
-            return Problems.WrongLogin.ToResult();
+            var hash = await users.FindPasswordHashAsync(user?.Id ?? Guid.Empty, ct);
+            if (hasher.VerifyHashedPassword(null!, hash ?? _absentHash, password) != PasswordVerificationResult.Failed && hash is not null)
+            {
+                await buckets.ReturnAsync(bucket, decision.Limit, ct);
+                return (user, null);
+            }
         }
 
-        await buckets.ReturnAsync(bucket, decision.Limit, ct);
-        return null;
+        return (null, Problems.WrongLogin.ToResult());
     }
 }

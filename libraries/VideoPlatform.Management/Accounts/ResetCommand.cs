@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Database;
 using Npgsql;
@@ -14,7 +15,7 @@ public static class ResetCommand
     {
         using ConfigurationManager settings = new();
         settings.AddJsonFile("appsettings.json", optional: true).AddEnvironmentVariables();
-        if (args is not [var email] || !AddressRules.IsAddress(email) || settings.GetConnectionString("videodb") is not { } connection)
+        if (args is not [var email] || !EmailAddress.IsWellFormed(email) || settings.GetConnectionString("videodb") is not { } connection)
         {
             await Console.Error.WriteLineAsync($"Usage: {Name} EMAIL, with Upload.Api's ConnectionStrings__videodb in the environment.");
             return 2;

@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Groups;
 using Lifecycle.Store.Offers;
@@ -40,6 +41,10 @@ internal sealed class SsoAdmission(
             (email, refusal) = (offer.Offer.Email, null);
             role = IdentityClaims.MapsRoles(oidc.Value) ? role : offered;
         }
+        else if (offer is { Offer.JoinsAsViewer: true } && !IdentityClaims.MapsRoles(oidc.Value))
+        {
+            role = Role.Viewer;
+        }
 
         if (refusal is not null)
         {
@@ -71,18 +76,13 @@ internal sealed class SsoAdmission(
         }
 
         var email = claims.EmailBy(oidc.Value);
-        await groups.ApplyAsync(
-            user.Id,
-            IsVerified(claims) && AddressRules.IsAddress(email) ? email : null,
-            claims.GroupsBy(oidc.Value),
-            ct
-        );
+        await groups.ApplyAsync(user.Id, IsVerified(claims) && EmailAddress.IsValid(email) ? email : null, claims.GroupsBy(oidc.Value), ct);
     }
 
     /// <summary>A provider can be open to the world, so it bypasses restricted registration only for those whom a role admits.</summary>
     private static ProblemResult? RefuseUninvited(string? email, bool isVerified, Role? role, AccountOptions options) =>
         role is null && options.Registration != RegistrationMode.Open ? Problems.RegistrationClosed.ToResult()
-        : !AddressRules.IsAddress(email) ? Problems.Forbidden.ToResult("The identity provider has sent no email address.")
+        : !EmailAddress.IsValid(email) ? Problems.Forbidden.ToResult("The identity provider has sent no email address.")
         : options.HasDomains && !isVerified
             ? Problems.RegistrationClosed.ToResult("The identity provider has not verified your email address.")
         : options.Refuse(email, isAdmin: role == Role.Admin);

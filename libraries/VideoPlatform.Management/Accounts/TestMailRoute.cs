@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Branding;
 using VideoPlatform.Management.Mail;
 using VideoPlatform.ServiceDefaults.Languages;
@@ -37,7 +38,7 @@ internal static class TestMailRoute
     )
     {
         var to = request.To?.Trim();
-        if (!AddressRules.IsAddress(to))
+        if (!EmailAddress.IsValid(to))
         {
             return Problems.InvalidField.ToResult("to must be an email address.");
         }

@@ -80,6 +80,7 @@ internal static class UserRoutes
             .Describe("listUsers", "List all accounts")
             .Reads(Parameters.Paging)
             .Query<string>("q", "A part of the email address.")
+            .Query<bool>("duplicates", "`true` lists only accounts whose address another account has in another spelling.")
             .Returns<UsersBody>(200, "A page of accounts.")
             .WithExample(
                 $$"""
@@ -111,7 +112,14 @@ internal static class UserRoutes
             .Fails(Problems.AccountSuspended, Problems.MethodDisabled);
     }
 
-    private static async Task<IResult> ListAsync(UserStore users, string? q, string? after, int? limit, CancellationToken ct)
+    private static async Task<IResult> ListAsync(
+        UserStore users,
+        string? q,
+        bool? duplicates,
+        string? after,
+        int? limit,
+        CancellationToken ct
+    )
     {
         if (Page.Read(after, limit, out var page) is { } refusal)
         {
@@ -123,7 +131,9 @@ internal static class UserRoutes
             return Problems.InvalidField.ToResult("q must not contain control characters.");
         }
 
-        var (shown, next) = page.Cut(await users.ListAsync(q?.Trim() ?? "", page.Below, page.Asked, ct), user => user.Id);
+        var (shown, next) = page.Cut(await users.ListAsync(q?.Trim() ?? "", duplicates == true, page.Below, page.Asked, ct), user =>
+            user.Id
+        );
         return PlainJson.Answer(new UsersBody([.. shown.Select(user => UserBody.Of(user))], next), AccountJson.Default.UsersBody);
     }
 

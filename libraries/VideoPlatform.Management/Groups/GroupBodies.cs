@@ -8,7 +8,8 @@ public sealed record GroupRequest([property: Field(FieldSyntax.Trimmed)] string?
 
 /// <param name="Role">The caller's: <c>member</c> or <c>manager</c>. Absent for an admin who is no member.</param>
 /// <param name="MemberCount">Only for managers and admins.</param>
-public sealed record GroupBody(Guid Id, string Name, string? Role, int? MemberCount, DateTimeOffset CreatedAt);
+/// <param name="ListedName">The caller's name in the group's class list.</param>
+public sealed record GroupBody(Guid Id, string Name, string? Role, int? MemberCount, DateTimeOffset CreatedAt, string? ListedName);
 
 /// <param name="Next">Send as <c>after</c> to get the next page. Absent on the last page.</param>
 public sealed record GroupsBody(IReadOnlyList<GroupBody> Groups, string? Next);
@@ -19,6 +20,7 @@ public sealed record MemberRequest([property: Field(FieldSyntax.Keyword)] string
 
 /// <param name="Email">Only admins see it if a manager has added the account by its id.</param>
 /// <param name="BySso">Whether a claim of single sign-on has added the member, and can remove it.</param>
+/// <param name="ListedName">The name from a class list. Only the person, the group's managers and admins see it.</param>
 public sealed record MemberBody(
     Guid UserId,
     string? Email,
@@ -26,18 +28,39 @@ public sealed record MemberBody(
     string? DisplayName,
     string Role,
     bool BySso,
-    DateTimeOffset CreatedAt
+    DateTimeOffset CreatedAt,
+    string? ListedName
 );
 
 /// <param name="Next">Send as <c>after</c> to get the next page. Absent on the last page.</param>
 public sealed record MembersBody(IReadOnlyList<MemberBody> Members, string? Next);
 
 /// <param name="Text">The address, or the start of what stands in its place.</param>
-/// <param name="Outcome"><c>added</c>, <c>offered</c>, <c>already_member</c>, <c>duplicate</c>, <c>header</c> or <c>invalid</c>.</param>
+/// <param name="Outcome">
+/// <c>added</c>, <c>offered</c> or <c>already_member</c>, or in a preview <c>ready</c>. For a line that is skipped, <c>duplicate</c>,
+/// <c>header</c> or <c>invalid</c>.
+/// </param>
 /// <param name="Url">The offer's link.</param>
-public sealed record MemberLineBody(int Line, string Text, string Outcome, string? Url);
+/// <param name="Cause">Why the line is invalid.</param>
+public sealed record MemberLineBody(int Line, string Text, string Outcome, string? Url, string? Name, string? Cause);
 
 public sealed record MemberLinesBody(IReadOnlyList<MemberLineBody> Lines);
+
+/// <param name="Name">Its heading, or else its number.</param>
+/// <param name="Example">One of its cells.</param>
+public sealed record ListColumnBody(string Name, string Example, bool HasAddresses);
+
+/// <param name="Sheets">The sheets of a workbook that have addresses.</param>
+/// <param name="Columns">Empty if the list is no table.</param>
+/// <param name="Column">The column from which the addresses are read.</param>
+/// <param name="Refusal">Why the list cannot be added like this. There are no lines then.</param>
+public sealed record MemberPreviewBody(
+    IReadOnlyList<string> Sheets,
+    IReadOnlyList<ListColumnBody> Columns,
+    string? Column,
+    IReadOnlyList<MemberLineBody> Lines,
+    string? Refusal
+);
 
 /// <param name="Next">Send as <c>after</c> to get the next page. Absent on the last page.</param>
 public sealed record GroupOffersBody(IReadOnlyList<OfferBody> Offers, string? Next);
@@ -51,5 +74,6 @@ public sealed record GroupOffersBody(IReadOnlyList<OfferBody> Offers, string? Ne
 [JsonSerializable(typeof(MemberRequest))]
 [JsonSerializable(typeof(MembersBody))]
 [JsonSerializable(typeof(MemberLinesBody))]
+[JsonSerializable(typeof(MemberPreviewBody))]
 [JsonSerializable(typeof(GroupOffersBody))]
 internal sealed partial class GroupJson : JsonSerializerContext;

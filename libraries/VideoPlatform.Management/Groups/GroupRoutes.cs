@@ -116,5 +116,12 @@ internal static class GroupRoutes
             : PlainJson.Answer(BodyOf(caller, group), GroupJson.Default.GroupBody, statusCode: status);
 
     private static GroupBody BodyOf(Caller caller, Group group) =>
-        new(group.Id, group.Name, group.Role, May(caller, AccessAction.Edit, group) ? group.MemberCount : null, group.CreatedAt);
+        new(
+            group.Id,
+            group.Name,
+            group.Role,
+            May(caller, AccessAction.Edit, group) ? group.MemberCount : null,
+            group.CreatedAt,
+            group.ListedName
+        );
 }

@@ -1,58 +1,118 @@
 using Lifecycle.Contracts.Addresses;
+using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Groups;
 using Lifecycle.Store.Limiting;
+using Lifecycle.Store.Offers;
 using VideoPlatform.Management.Offers;
 
 namespace VideoPlatform.Management.Groups;
 
-/// <summary>Adds a list of addresses to a group.</summary>
-internal sealed class MemberImport(MemberStore members, OfferLinks links, RateBuckets buckets, RateLimitMetrics metrics)
+/// <summary>Adds the people of a class list to a group, or shows whom it would add.</summary>
+internal sealed class MemberImport(
+    MemberStore members,
+    OfferLinks links,
+    RateBuckets buckets,
+    RateLimitMetrics metrics,
+    IOptions<AccountOptions> accounts
+)
 {
+    private const string Ready = "ready";
     private const int AddressesPerToken = 20;
     private const int TokensPerDay = 250;
 
     /// <summary>A manager sees that a verified address has become a member, so the number of guesses is limited.</summary>
     private static readonly RateLimit _perManager = new("members", (double)TokensPerDay / TimeSpan.SecondsPerDay, TokensPerDay);
 
-    public async Task<IResult> AddAsync(GroupEditor editor, HttpRequest request, string? sentRole, string? column, CancellationToken ct)
+    /// <summary>Looks at no account, so a preview reveals nothing and costs no guesses.</summary>
+    public async Task<IResult> PreviewAsync(MemberListRequest request, CancellationToken ct) =>
+        Refuse(request) ?? PlainJson.Answer(await ReadAsync(request, ct), GroupJson.Default.MemberPreviewBody);
+
+    public async Task<IResult> AddAsync(GroupEditor editor, MemberListRequest request, CancellationToken ct)
     {
-        if (request.HasJsonContentType() || request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true)
+        if (Refuse(request) is { } refusal)
         {
-            return Problems.UnsupportedMediaType.ToResult("Send the addresses or the file as the body, as text/plain or text/csv.");
+            return refusal;
         }
 
-        if (GroupAccess.RoleOf(sentRole?.Trim().ToLowerInvariant()) is not { } role)
+        var read = await ReadAsync(request, ct);
+        if (read.Refusal is not null)
         {
-            return GroupAccess.NoRole;
+            return Problems.InvalidField.ToResult(read.Refusal);
         }
 
-        using MemoryStream file = new();
-        await request.Body.CopyToAsync(file, ct); // the server limits bodies to 1 MB
-        IReadOnlyList<ListedAddress> listed;
-        try
-        {
-            listed = AddressList.Read(file.ToArray(), column);
-        }
-        catch (FormatException exception)
-        {
-            return Problems.InvalidField.ToResult(exception.Message);
-        }
-
-        string[] emails = [.. listed.Where(each => each.Skipped is null).Select(each => each.Text)];
-        if (!editor.IsAdmin && await RefuseTooManyAsync($"members {editor.UserId}", emails.Length, ct) is { } limited)
+        bool? asViewers = request.AccountRole is { } chosen ? chosen == Role.Viewer.Name() : null;
+        var people = read
+            .Lines.Where(line => line.Outcome == Ready)
+            .Select(line => new ListedPerson(line.Text, line.Name, asViewers))
+            .ToList();
+        if (!editor.IsAdmin && await RefuseTooManyAsync($"members {editor.UserId}", people.Count, ct) is { } limited)
         {
             return limited;
         }
 
-        var (outcome, added) = await members.AddAsync(editor, emails, role, ct);
+        var (outcome, added) = await members.AddAsync(editor, people, request.MemberRole!, ct);
         return GroupAccess.RefusalOf(outcome)
-            ?? PlainJson.Answer(new MemberLinesBody([.. listed.Select(each => BodyOf(each, added))]), GroupJson.Default.MemberLinesBody);
+            ?? PlainJson.Answer(
+                new MemberLinesBody([.. read.Lines.Select(line => line.Outcome == Ready ? WithOutcome(line, added[line.Text]) : line)]),
+                GroupJson.Default.MemberLinesBody
+            );
     }
 
-    private MemberLineBody BodyOf(ListedAddress listed, Dictionary<string, AddedAddress> added) =>
-        listed.Skipped is { } reason ? new(listed.Line, listed.Text, reason, null)
-        : added[listed.Text].Offer is { } offer ? new(listed.Line, listed.Text, "offered", links.BodyOf(offer).Url)
-        : new(listed.Line, listed.Text, added[listed.Text].WasMember ? "already_member" : "added", null);
+    private static async Task<MemberPreviewBody> ReadAsync(MemberListRequest request, CancellationToken ct)
+    {
+        using MemoryStream body = new();
+        await request.Http.Body.CopyToAsync(body, ct); // the server limits bodies to 1 MB
+        var (file, read) = (body.ToArray(), new MemberPreviewBody([], [], null, [], null));
+        try
+        {
+            var workbook = Workbook.TryRead(file);
+            read = read with { Sheets = workbook?.Sheets ?? [] };
+            AddressList list = new(workbook?.RowsOf(request.Sheet) ?? Sheet.RowsOf(file, request.NamesColumn), request.Column);
+            read = read with
+            {
+                Columns = [.. list.Columns.Select(each => new ListColumnBody(each.Name, each.Example, each.HasAddresses))],
+                Column = list.Column,
+            };
+            var lines = list.Read(request.NameColumn, request.SurnameColumn);
+            return read with
+            {
+                Lines =
+                [
+                    .. lines.Select(each => new MemberLineBody(each.Line, each.Text, each.Skipped ?? Ready, null, each.Name, each.Cause)),
+                ],
+            };
+        }
+        catch (FormatException exception)
+        {
+            return read with { Refusal = exception.Message };
+        }
+    }
+
+    private ProblemResult? Refuse(MemberListRequest request) =>
+        request switch
+        {
+            _ when request.Http.HasJsonContentType()
+                    || request.Http.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true =>
+                Problems.UnsupportedMediaType.ToResult("Send the addresses or the file as the body, as text/plain or text/csv."),
+            { MemberRole: null } => GroupAccess.NoRole,
+            { AccountRole: not (null or "viewer" or "user") } => Problems.InvalidField.ToResult("account_role must be viewer or user."),
+            { AccountRole: "user" } when accounts.Value.Registration != RegistrationMode.Open => Problems.RegistrationClosed.ToResult(
+                "Registration is restricted, so new accounts can only watch. An admin can change their role later."
+            ),
+            _ => null,
+        };
+
+    private MemberLineBody WithOutcome(MemberLineBody line, AddedAddress added) =>
+        added.Offer is { } offer
+            ? line with
+            {
+                Outcome = "offered",
+                Url = links.BodyOf(offer).Url,
+            }
+            : line with
+            {
+                Outcome = added.WasMember ? "already_member" : "added",
+            };
 
     private async Task<ProblemResult?> RefuseTooManyAsync(string key, int addresses, CancellationToken ct)
     {

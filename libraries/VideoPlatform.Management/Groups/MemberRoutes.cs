@@ -11,7 +11,7 @@ internal static class MemberRoutes
         members
             .MapGet("/", ListAsync)
             .Describe("listGroupMembers", "List a group's members")
-            .Query<string>("q", "What the address or the display name must contain.")
+            .Query<string>("q", "What the address or a name must contain.")
             .Reads(Parameters.Paging)
             .Returns<MembersBody>(200, "A page of members.")
             .WithExample(
@@ -21,16 +21,7 @@ internal static class MemberRoutes
                 """
             )
             .Fails(Problems.Forbidden);
-        members
-            .MapPost("/", AddAsync)
-            .Describe("addGroupMembers", "Add the addresses in a text or a CSV file")
-            .Note("A verified address becomes a member. Any other gets an offer, whether or not it has an account.")
-            .Query<string>("role", "Of the new members: `member` (the default) or `manager`.")
-            .Query<string>("column", "The heading or the number of the column to read, if several have addresses.")
-            .Takes(new("text/csv"))
-            .Returns<MemberLinesBody>(200, "An outcome for each address, and for each line without one.")
-            .WithExample("""{"lines":[{"line":1,"text":"user@example.com","outcome":"added"}]}""")
-            .Fails(Problems.Forbidden, Problems.GroupFull, Problems.InvalidField, Problems.TooLarge, Problems.UnsupportedMediaType);
+        members.MapMemberImport();
         members
             .MapPut("/{userId}", SetAsync)
             .Describe("setGroupMember", "Add an account, or change its role")
@@ -72,17 +63,6 @@ internal static class MemberRoutes
             ct
         );
 
-    private static Task<IResult> AddAsync(
-        Caller caller,
-        string groupId,
-        HttpRequest request,
-        GroupAccess access,
-        MemberImport import,
-        string? role,
-        string? column,
-        CancellationToken ct
-    ) => access.EditAsync(caller, groupId, editor => import.AddAsync(editor, request, role, column, ct), ct);
-
     private static Task<IResult> SetAsync(
         Caller caller,
         string groupId,
@@ -119,5 +99,14 @@ internal static class MemberRoutes
         );
 
     private static MemberBody BodyOf(GroupMember member) =>
-        new(member.UserId, member.Email, member.IsVerified, member.DisplayName, member.Role, member.IsBySso, member.CreatedAt);
+        new(
+            member.UserId,
+            member.Email,
+            member.IsVerified,
+            member.DisplayName,
+            member.Role,
+            member.IsBySso,
+            member.CreatedAt,
+            member.ListedName
+        );
 }

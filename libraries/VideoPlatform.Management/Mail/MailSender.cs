@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using MailKit.Net.Smtp;
 using MailKit.Security;
 using MimeKit;
@@ -71,7 +72,7 @@ public sealed class MailSender(IOptions<MailOptions> options, MailTokens tokens,
         new()
         {
             From = { sender },
-            To = { new MailboxAddress("", to) },
+            To = { new MailboxAddress("", EmailAddress.Clean(to)) },
             Subject = content.Subject,
             MessageId = MimeUtils.GenerateMessageId(sender.Domain),
             Headers = { { "Auto-Submitted", "auto-generated" } }, // RFC 3834: no out-of-office reply should quote a link

@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Branding;
 using Lifecycle.Store.Limiting;
@@ -44,7 +45,7 @@ internal sealed partial class OfferMailer(
             offer.IsByAdmin ? _perAdmin
             : offer.Target.IsGroup ? _perManager
             : _perOwner;
-        var recipient = credentials.PseudonymOf(offer.Email.ToLowerInvariant());
+        var recipient = credentials.PseudonymOf(EmailAddress.MailboxOf(offer.Email));
         return await WithinAsync($"{offer.CreatedBy}", perSender, () =>
             WithinAsync(recipient, _perRecipient, () => SendAsync(offer, token, ct))
         );

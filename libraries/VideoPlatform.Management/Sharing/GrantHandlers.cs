@@ -1,6 +1,6 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Sharing;
-using VideoPlatform.Management.Accounts;
 
 namespace VideoPlatform.Management.Sharing;
 
@@ -28,7 +28,7 @@ internal static class GrantHandlers
             return Problems.InvalidField.ToResult(RoleRule);
         }
 
-        if (body.To is not { Length: > 0 and <= MaxNameChars } to || !to.IsText() || (to.Contains('@') && !AddressRules.IsAddress(to)))
+        if (body.To is not { Length: > 0 and <= MaxNameChars } to || !to.IsText() || (to.Contains('@') && !EmailAddress.IsWellFormed(to)))
         {
             return Problems.InvalidField.ToResult(NameRule);
         }
@@ -43,9 +43,11 @@ internal static class GrantHandlers
             );
         }
 
-        if (to.Contains('@'))
+        if (EmailAddress.IsWellFormed(to))
         {
-            return Respond(await granting.ToAddressAsync(content.Target, to, role, ct));
+            return EmailAddress.IsValid(to) || await granting.List.FindAccountAsync(content.Target, to, ct) is not null
+                ? Respond(await granting.ToAddressAsync(content.Target, to, role, ct))
+                : Problems.InvalidField.ToResult(NameRule);
         }
 
         if (await granting.List.FindGroupAsync(to, ct) is not { } groupId)

@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Offers;
 using Lifecycle.Store.Sharing;
 using VideoPlatform.Management.Offers;
@@ -21,7 +22,7 @@ internal sealed record Granting(Caller Caller, HttpRequest Request, GrantStore G
 
     public async Task<(GrantOutcome, GrantEntry?)> ToAddressAsync(GrantTarget target, string email, GrantRole role, CancellationToken ct) =>
         await List.FindAccountAsync(target, email, ct) is { } id
-            ? await Grants.PutAsync(target, id, role, email, ct)
+            ? await Grants.PutAsync(target, id, role, EmailAddress.Clean(email), ct)
             : await OfferAsync(target, email, role, Caller.UserId, ct);
 
     public async Task<bool> RemoveAsync(GrantTarget target, Guid id, CancellationToken ct) =>

@@ -13,7 +13,7 @@ public sealed class SchoolTests(Platform platform) : IAsyncDisposable
     private const string Course = "Biologie 7";
 
     private readonly string _class = $"Klasse {$"{Guid.NewGuid():N}"[..4]}";
-    private readonly string _pupilEmail = Account.NewEmail();
+    private readonly string _pupilEmail = $"jürgen.{Guid.NewGuid():N}@schüle.example";
     private readonly List<string> _findings = [];
 
     public ValueTask DisposeAsync() => new BrandingTests(platform).DisposeAsync();
@@ -42,7 +42,7 @@ public sealed class SchoolTests(Platform platform) : IAsyncDisposable
         await admin.Page.ReloadAsync();
         await WatchAsync(pupil);
 
-        await admin.PressAsync(De("Remove {0}", _pupilEmail));
+        await admin.PressAsync(De("Remove {0}", "Größe; eins"));
         await pupil.VideoAsync("!video.paused");
         await admin.ConfirmAsync();
         await Expect(pupil.Page.GetByText(De("This video is no longer available to you."))).ToBeVisibleAsync(new() { Timeout = 60_000 });
@@ -87,8 +87,11 @@ public sealed class SchoolTests(Platform platform) : IAsyncDisposable
         await admin.PressAsync(De("Create group"));
         await page.ArrivesAsync("/groups/.+");
         var csv = $"Schüler;E-Mail\r\n\"Größe; eins\";{_pupilEmail}\r\nzwei;{Account.NewEmail()}\r\n";
-        await page.GetByLabel(De("Or a CSV file")).SetInputFilesAsync(Payload("klasse.csv", Encoding.Latin1.GetBytes(csv)));
-        await admin.PressAsync(De("Add people"));
+        await page.GetByLabel(De("Or an Excel or CSV file")).SetInputFilesAsync(Payload("klasse.csv", Encoding.Latin1.GetBytes(csv)));
+        await admin.PressAsync(De("Check the list"));
+        await Expect(page.Locator("[data-add-members] .roster")).ToContainTextAsync("Größe; eins");
+        await InspectAsync(admin, "class-list");
+        await admin.PressAsync(De("Add {0} person|Add {0} people", 2));
         var link = await page.GetByLabel(De("Copy link for {0}", _pupilEmail)).GetAttributeAsync("data-copy");
         await InspectAsync(admin, "class");
         return link!;

@@ -39,6 +39,7 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
             { "DELETE", "/api/v1/groups/{groupId}" },
             { "GET", "/api/v1/groups/{groupId}/members" },
             { "POST", "/api/v1/groups/{groupId}/members" },
+            { "POST", "/api/v1/groups/{groupId}/members/preview" },
             { "PUT", "/api/v1/groups/{groupId}/members/{userId}" },
             { "DELETE", "/api/v1/groups/{groupId}/members/{userId}" },
             { "GET", "/api/v1/groups/{groupId}/offers" },

@@ -19,6 +19,7 @@ public sealed class GroupTests(SharedStore shared, TokenIssuer provider) : IClas
         [
             $"GET {group.Path}/members",
             $"POST {group.Path}/members",
+            $"POST {group.Path}/members/preview",
             $"PUT {membership}",
             $"DELETE {membership}",
             $"GET {group.Path}/offers",

@@ -161,7 +161,7 @@ public sealed class OfferTests(SharedStore shared) : IClassFixture<SharedStore>
         var host = await shared.HostAsync();
         var playlist = Guid.Parse((await owner.Http.ExpectAsync("POST playlists", new { title = "Zoo" }, "201")).Field("id"));
         await using var transaction = await host.Get<LifecycleDatabase>().BeginAsync(Ct);
-        await OfferStore.CreateAsync(transaction, OfferTarget.Playlist(playlist), email, "editor", owner.Id, sendsMail: true, Ct);
+        await OfferStore.CreateAsync(transaction, OfferTarget.Playlist(playlist), email, "editor", owner.Id, sendsMail: true, null, Ct);
         await transaction.CommitAsync(Ct);
         var (_, token) = (await host.Get<OfferOutbox>().ClaimAsync(Ct))!.Value;
         await host.Get<OfferOutbox>().FinishAsync(token, "sent", Ct);

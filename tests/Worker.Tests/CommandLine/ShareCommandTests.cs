@@ -34,6 +34,17 @@ public sealed class ShareCommandTests(Servers servers)
         await platform.RunAsync(0, "groups", "create", "Class 7b");
         await platform.RunAsync(0, "groups", "add", "Class 7b", "teacher@school.example", "--role", "manager");
         Assert.Matches("teacher@school.example.*/web/accept#", await platform.RunAsync(0, "groups", "offers", "Class 7b"));
+
+        var list = Path.Combine(Path.GetTempPath(), $"{Guid.NewGuid():N}.xlsx");
+        await File.WriteAllBytesAsync(list, Spreadsheets.Xlsx(("7b", "Name\tPupil\tParent\nLea\tlea@schüle.example\tp@home.example")), Ct);
+        string[] add = ["groups", "add", "Class 7b", "--file", list, "--name-column", "Name", "--account-role", "viewer"];
+        await platform.RunAsync(1, [.. add, "--dry-run"]);
+        Assert.Matches("ready +lea@schüle.example +Lea +Pupil", await platform.RunAsync(0, [.. add, "--column", "Pupil", "--dry-run"]));
+        await platform.RunAsync(1, "groups", "withdraw", "Class 7b", "lea@schüle.example");
+        await platform.RunAsync(0, [.. add, "--column", "Pupil"]);
+        File.Delete(list);
+        Assert.Equal("Lea", await platform.Store.ScalarAsync<string>("select listed_name from offers where joins_as_viewer"));
+        await platform.RunAsync(0, "groups", "withdraw", "Class 7b", "lea@xn--schle-mva.example");
     }
 
     [Fact]

@@ -1,6 +1,3 @@
-using System.Text;
-using VideoPlatform.Cli.Folders;
-
 namespace VideoPlatform.Cli.Commands;
 
 internal static class GroupCommands
@@ -8,13 +5,6 @@ internal static class GroupCommands
     private static readonly Argument<string> _group = new("group") { Description = "The group's name or id" };
     private static readonly Argument<string> _name = new("name") { Description = "1 to 100 characters" };
     private static readonly Argument<string> _person = new("person") { Description = "An email address or an id" };
-    private static readonly Argument<string[]> _addresses = new("address")
-    {
-        Description = "Email addresses",
-        Arity = ArgumentArity.ZeroOrMore,
-    };
-    private static readonly Option<string> _file = new("--file") { Description = "A CSV or text file with addresses" };
-    private static readonly Option<string> _column = new("--column") { Description = "The heading or number of the column to read" };
     private static readonly Option<string> _role = new("--role") { Description = "member or manager [default: member]" };
 
     public static Command All()
@@ -25,7 +15,7 @@ internal static class GroupCommands
         groups.Add(Changing("rename", "Rename a group", [_name], (call, id, ct) => call.Client.RenameGroupAsync(id, call.Get(_name), ct)));
         groups.Add(Changing("delete", "Delete a group", [], (call, id, ct) => call.Client.DeleteGroupAsync(id, ct)));
         groups.Add(CommandCall.Define("members", "List the members", [_group], ListMembersAsync));
-        groups.Add(CommandCall.Define("add", "Add or invite people", [_group, _addresses, _file, _column, _role], AddAsync));
+        groups.Add(GroupAddCommand.Define(_group, _role, GroupAsync));
         groups.Add(
             Changing("set", "Change a member's role, or add an account by its id", [_person, _role], async (call, id, ct) =>
                 await call.Client.SetGroupMemberAsync(id, await MemberAsync(call, id, ct), call.Get(_role) ?? "member", ct)
@@ -67,23 +57,9 @@ internal static class GroupCommands
     private static async Task ListMembersAsync(CommandCall call, CancellationToken ct)
     {
         var members = await call.Client.ListGroupMembersAsync(await GroupAsync(call, ct), ct: ct).ToListAsync(ct);
-        call.Print.Table(members, ["ID", "ROLE", "EMAIL", "NAME"], each => [each.UserId, each.Role, each.Email, each.DisplayName]);
-    }
-
-    private static async Task AddAsync(CommandCall call, CancellationToken ct)
-    {
-        var list = (call.Get(_file), call.Get(_addresses)) switch
-        {
-            ({ } path, []) => LocalFiles.ReadSmall(path),
-            (null, [_, ..] addresses) => Encoding.UTF8.GetBytes(string.Join('\n', addresses)),
-            _ => throw new ExitException(ExitStatus.Usage, "Give either addresses or --file."),
-        };
-        var lines = await call.Client.AddGroupMembersAsync(await GroupAsync(call, ct), list, call.Get(_role), call.Get(_column), ct);
-        call.Print.Table(lines, ["LINE", "OUTCOME", "TEXT", "LINK"], each => [each.Line, each.Outcome, each.Text, LinkOf(call, each.Url)]);
-        if (lines.Any(each => each.Outcome == "invalid"))
-        {
-            throw new ExitException(ExitStatus.Failed, "Some lines have no valid address. The others were applied.");
-        }
+        call.Print.Table(members, ["ID", "ROLE", "EMAIL", "NAME"], each =>
+            [each.UserId, each.Role, each.Email, each.ListedName ?? each.DisplayName]
+        );
     }
 
     private static async Task ListOffersAsync(CommandCall call, CancellationToken ct)
@@ -98,7 +74,7 @@ internal static class GroupCommands
         await call.Client.WithdrawGroupOfferAsync(id, await FindAsync(call.Get(_person), offers, each => (each.Id, each.Email), ct), ct);
     }
 
-    private static string? LinkOf(CommandCall call, string? url) =>
+    internal static string? LinkOf(CommandCall call, string? url) =>
         url is ['/', ..] ? call.Client.Endpoint.GetLeftPart(UriPartial.Authority) + url : url;
 
     private static Task<Guid> GroupAsync(CommandCall call, CancellationToken ct) =>
@@ -113,8 +89,12 @@ internal static class GroupCommands
         Func<T, (Guid Id, string? Name)> read,
         CancellationToken ct
     ) =>
-        Guid.TryParse(text, out var id) ? id
-        : await all.FirstOrDefaultAsync(each => text.Equals(read(each).Name, StringComparison.OrdinalIgnoreCase), ct) is { } found
-            ? read(found).Id
-        : throw new ExitException(ExitStatus.Failed, $"'{text}' was not found.");
+        Guid.TryParse(text, out var id)
+            ? id
+            : ShareCommands.Named(text, await all.Select(read).ToListAsync(ct), each => each.Name) switch
+            {
+                [var only] => only.Id,
+                [] => throw new ExitException(ExitStatus.Failed, $"'{text}' was not found."),
+                _ => throw new ExitException(ExitStatus.Usage, $"Several people have the address '{text}'. Use an id."),
+            };
 }

@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Addresses;
+
 namespace VideoPlatform.Cli.Commands;
 
 internal static class ShareCommands
@@ -49,7 +51,7 @@ internal static class ShareCommands
     {
         var who = call.Get(_who).Trim();
         var access = await call.Client.GetAccessAsync(KindOf(call), call.Get(_id), ct);
-        var named = access.Grants.Where(grant => Is(grant.Label) || Is($"{grant.Id}")).ToList();
+        var named = Named(who, access.Grants, grant => Guid.TryParse(who, out var id) && grant.Id == id ? who : grant.Label);
         if (named is not [var only])
         {
             throw new ExitException(ExitStatus.Usage, $"{named.Count} entries match '{who}'. Use an id from 'vp share list --json'.");
@@ -57,9 +59,13 @@ internal static class ShareCommands
 
         await call.Client.RevokeAccessAsync(KindOf(call), call.Get(_id), only.Id, ct);
         call.Print.Result(new { id = only.Id }, "Removed.");
-
-        bool Is(string name) => name.Equals(who, StringComparison.OrdinalIgnoreCase);
     }
+
+    /// <summary>Finds the entries with this name, or else those with another spelling of this address.</summary>
+    internal static List<T> Named<T>(string text, IReadOnlyList<T> all, Func<T, string?> nameOf) =>
+        all.Where(each => text.Equals(nameOf(each), StringComparison.OrdinalIgnoreCase)).ToList() is [_, ..] exact
+            ? exact
+            : [.. all.Where(each => EmailAddress.IsWellFormed(text) && EmailAddress.AreSame(text, nameOf(each) ?? ""))];
 
     private static string Describe(GrantInfo grant) =>
         grant switch
