@@ -34,6 +34,7 @@ internal static class OpenApiRoutes
                     .AddHeadContent(ReferenceHead.Html)
                     .AddDocument("platform", "VideoPlatform", "/openapi.json")
             )
+            .AllowHead()
             .AllowAnonymous();
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using VideoPlatform.ServiceDefaults;
 
 namespace VideoPlatform.Web.Languages;
 
@@ -17,7 +18,7 @@ internal static class ScriptTexts
 
     public static void MapScriptTexts(this WebApplication app)
     {
-        app.MapGet("/web/texts/{tag}", Serve).ShortCircuit(); // neither needs the session
+        app.MapGet("/web/texts/{tag}", Serve).AllowHead().ShortCircuit(); // neither needs the session
         app.MapGet("/web/translation", (string text) => Results.Json(PageLanguage.Current.Translate(text))).ShortCircuit();
     }
 

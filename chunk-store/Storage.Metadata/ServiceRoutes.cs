@@ -27,7 +27,8 @@ internal static class ServiceRoutes
         routes.MapMethods("/ping", _reads, Ping);
         routes
             .MapGet("/", static () => PlainJson.Answer(new RootBody("V-Stack Metadata Service", Version), ServiceJson.Default.RootBody))
-            .Describe("chunkStoreRoot", "Get the service's name and version")
+            .AllowHead() // the gateway's root, for monitors that do not ask for HTML
+            .Describe("chunkStoreRoot", "Get the service's name and version", HttpMethods.Get)
             .Returns<RootBody>(200, "The name and version.", """{"message":"V-Stack Metadata Service","version":"1.0.0"}""");
         routes
             .MapGet("/stats", StatsAsync)

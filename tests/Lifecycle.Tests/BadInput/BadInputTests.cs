@@ -302,7 +302,7 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
             .Served(_host.Get<EndpointDataSource>().Endpoints)
             .Where(route => route.Method != RouteTable.AnyMethod)
             .Select(route => $"{route.Method} {route.Path}")
-            .Where(route => !route.StartsWith("GET /docs", StringComparison.Ordinal))
+            .Where(route => !route.Contains(" /docs", StringComparison.Ordinal))
             .Where(route => route != "GET /api/v1/events") // reads no input, and ends only with its client
             .ToList();
         var rows = Routes.Select(row => $"{row.Data.Item1} {row.Data.Item2}").ToList();
