@@ -1,6 +1,8 @@
 using System.Text.Json;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Http.HttpResults;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Edits;
 
 namespace VideoPlatform.Web.Actions;
 
@@ -10,6 +12,9 @@ namespace VideoPlatform.Web.Actions;
 /// </summary>
 internal static class ActionResults
 {
+    /// <summary>Names the page with the form, if another page sends it.</summary>
+    public const string BackField = "back";
+
     private const string MessageCookie = "videoplatform-message";
 
     /// <param name="message">One of the pages' texts, or sentences made of them.</param>
@@ -43,6 +48,10 @@ internal static class ActionResults
         {
             return Answer(invocation.HttpContext, PageLanguage.Current.Explain(refusal), null, true, (int)refusal.Status);
         }
+        catch (EditConflictException refusal)
+        {
+            return ShowConflicts(invocation.HttpContext, refusal.Conflicts);
+        }
         catch (HttpRequestException)
         {
             var context = invocation.HttpContext;
@@ -59,16 +68,29 @@ internal static class ActionResults
             return null;
         }
 
-        context.Response.Cookies.Delete(MessageCookie);
+        if (!HttpMethods.IsHead(context.Request.Method)) // which shows nothing
+        {
+            context.Response.Cookies.Delete(MessageCookie);
+        }
+
         return new(text[1..], text[0] == '!');
     }
 
+    private static IResult ShowConflicts(HttpContext context, IReadOnlyList<EditConflict> conflicts)
+    {
+        const int Status = StatusCodes.Status409Conflict;
+        var message = context.Say("Not saved, because this was also changed elsewhere.");
+        return IsScript(context)
+            ? Results.Json(new { message, conflicts }, JsonSerializerOptions.Web, statusCode: Status)
+            : new RazorComponentResult<ConflictPage>(new { Conflicts = conflicts, Back = BackOf(context) }) { StatusCode = Status };
+    }
+
+    private static bool IsScript(HttpContext context) =>
+        context.Request.Headers.Accept.ToString() is var accept && (accept.Contains("application/json") || accept == "text/event-stream");
+
     private static IResult Answer(HttpContext context, string message, string? to, bool isError, int status)
     {
-        if (
-            context.Request.Headers.Accept.ToString() is var accept
-            && (accept.Contains("application/json") || accept == "text/event-stream")
-        )
+        if (IsScript(context))
         {
             return Results.Json(new { message, to }, JsonSerializerOptions.Web, statusCode: status);
         }
@@ -84,11 +106,14 @@ internal static class ActionResults
     }
 
     /// <param name="to">A page of this site; null for the one with the form.</param>
-    public static IResult Redirect(this HttpContext context, string? to)
-    {
-        var back = Uri.TryCreate(context.Request.Headers.Referer, UriKind.Absolute, out var page) ? page.PathAndQuery : "/";
-        return Results.LocalRedirect(LocalOr(to ?? back, "/"));
-    }
+    public static IResult Redirect(this HttpContext context, string? to) => Results.LocalRedirect(LocalOr(to ?? BackOf(context), "/"));
+
+    private static string BackOf(HttpContext context) =>
+        LocalOr(
+            context.Features.Get<IFormFeature>()?.Form?[BackField].FirstOrDefault()
+                ?? (Uri.TryCreate(context.Request.Headers.Referer, UriKind.Absolute, out var page) ? page.PathAndQuery : null),
+            "/"
+        );
 
     /// <summary>Keeps a redirect on this site.</summary>
     public static string LocalOr(string? path, string otherwise) =>

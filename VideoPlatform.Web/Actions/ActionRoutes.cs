@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
-using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.Options;
+using VideoPlatform.ServiceDefaults;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Edits;
 using static VideoPlatform.Web.Components.Marked;
 
 namespace VideoPlatform.Web.Actions;
@@ -37,17 +38,15 @@ internal static class ActionRoutes
         own.MapWebhookActions();
         own.MapLtiActions();
         own.MapGet("/events", EventsAsync);
-        app.MapGet("/oembed", OEmbed.AnswerAsync);
-        app.MapGet("/lti/jwks", LtiActions.KeysAsync);
+        app.MapGet("/oembed", OEmbed.AnswerAsync).AllowHead();
+        app.MapGet("/lti/jwks", LtiActions.KeysAsync).AllowHead();
     }
 
     private static void MapVideos(RouteGroupBuilder own)
     {
-        own.MapPost("/videos/{id:guid}", async (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
-        {
-            using var changed = await api.SendAsync(HttpMethod.Patch, $"/api/v1/videos/{id}", VideoForm.ToPatch(form));
-            return context.Done("Saved.");
-        });
+        own.MapPost("/videos/{id:guid}", (HttpContext context, PlatformApi api, Guid id) =>
+            context.SaveAsync<Video>(api, $"/api/v1/videos/{id}", EditedFields.Video)
+        );
         own.MapPost("/videos/{id:guid}/delete", async (HttpContext context, PlatformApi api, Guid id) =>
         {
             using var deleted = await api.SendAsync(HttpMethod.Delete, $"/api/v1/videos/{id}", null);
@@ -171,29 +170,5 @@ internal static class ActionRoutes
         context.Response.ContentType = "text/event-stream";
         context.Response.Headers["X-Accel-Buffering"] = "no";
         await events.Content.CopyToAsync(context.Response.Body, context.RequestAborted);
-    }
-}
-
-internal static class VideoForm
-{
-    /// <summary>Returns a JSON Merge Patch: fields that the form lacks stay.</summary>
-    public static JsonObject ToPatch(IFormCollection form)
-    {
-        JsonObject patch = [];
-        foreach (var name in (string[])["title", "description", "visibility"])
-        {
-            if (form.TryGetValue(name, out var value))
-            {
-                patch[name] = $"{value}";
-            }
-        }
-
-        if (form.TryGetValue("tags", out var tags))
-        {
-            var each = $"{tags}".Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-            patch["tags"] = new JsonArray([.. each.Select(tag => (JsonNode)tag)]);
-        }
-
-        return patch;
     }
 }

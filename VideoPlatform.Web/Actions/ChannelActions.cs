@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Edits;
 
 namespace VideoPlatform.Web.Actions;
 
@@ -22,13 +23,12 @@ internal static class ChannelActions
             var channel = await api.SendAsync<ChannelInfo>(HttpMethod.Post, "/api/v1/channels", new { title = name });
             return context.Done("Created.", $"/channels/{channel.Id}");
         });
-        own.MapPost("/channels/{id}", SaveAsync);
-        own.MapPost("/channels/{id}/details", async (HttpContext context, PlatformApi api, string id, IFormCollection form) =>
-        {
-            var details = new { title = $"{form["title"]}", nextStartAt = NextStartOf(form) };
-            using var changed = await api.SendAsync(HttpMethod.Patch, PathOf(id), JsonContent.Create(details));
-            return context.Done("Saved.");
-        });
+        own.MapPost("/channels/{id}", (HttpContext context, PlatformApi api, string id) =>
+            context.SaveAsync<ChannelInfo>(api, PathOf(id), EditedFields.Channel)
+        );
+        own.MapPost("/channels/{id}/details", (HttpContext context, PlatformApi api, string id) =>
+            context.SaveAsync<ChannelInfo>(api, PathOf(id), EditedFields.ChannelDetails)
+        );
         own.MapGroup("/channels/{id}").MapPoster(PathOf, id => $"/api/v1/public/channels/{Uri.EscapeDataString(id)}");
         own.MapPost("/channels/{id}/rehearsal", async (HttpContext context, PlatformApi api, string id, [FromForm] bool rehearsal) =>
         {
@@ -53,34 +53,5 @@ internal static class ChannelActions
         own.MapPost("/streams/{id}/share", async (HttpContext context, PlatformApi api, string id) =>
             context.Give($"{context.Request.Scheme}://{context.Request.Host}/live/{id}?token={await TokenAsync(api, id, hours: 7 * 24)}")
         );
-    }
-
-    // The page's script sends UTC too.
-    private static string? NextStartOf(IFormCollection form) => form["next"] is [{ Length: > 0 } next] ? $"{next}Z" : null;
-
-    private static async Task<IResult> SaveAsync(
-        HttpContext context,
-        PlatformApi api,
-        string id,
-        IFormCollection form,
-        [FromForm] int reconnect,
-        [FromForm] int slots
-    )
-    {
-        var settings = new
-        {
-            title = $"{form["title"]}",
-            visibility = $"{form["visibility"]}",
-            latency = form.ContainsKey("low") ? "low" : "normal",
-            passthrough = form.ContainsKey("passthrough"),
-            reconnectSeconds = reconnect,
-            slots,
-            timeZone = $"{form["zone"]}".Trim() is { Length: > 0 } zone ? zone : null,
-            privateRecordings = form.ContainsKey("private"),
-            playlistId = form["playlist"] is [{ Length: > 0 } playlist] ? playlist : null,
-            nextStartAt = NextStartOf(form),
-        };
-        using var changed = await api.SendAsync(HttpMethod.Patch, PathOf(id), JsonContent.Create(settings)); // with its nulls
-        return context.Done("Saved.");
     }
 }

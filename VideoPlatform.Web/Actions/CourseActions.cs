@@ -1,6 +1,7 @@
 using System.Net;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Edits;
 
 namespace VideoPlatform.Web.Actions;
 
@@ -16,20 +17,20 @@ internal static class CourseActions
             using var revoked = await api.SendAsync(HttpMethod.Delete, $"/api/v1/share-links/{id}", null);
             return context.Done("The link was revoked.");
         });
-        own.MapPost("/videos/{id:guid}/chapters", async (HttpContext context, PlatformApi api, Guid id, [FromForm] string? text) =>
+        own.MapPost("/videos/{id:guid}/chapters", async (HttpContext context, PlatformApi api, Guid id) =>
         {
-            using var set = await api.SendAsync(HttpMethod.Put, $"/api/v1/videos/{id}/chapters", new { text = text ?? "" });
-            return context.Done("Saved.");
+            var path = $"/api/v1/videos/{id}/chapters";
+            return await context.SaveAsync(api, HttpMethod.Put, path, EditedFields.Chapters(await api.GetAsync<ChapterList>(path)));
         });
         own.MapPost("/videos/{id:guid}/chapters/reset", async (HttpContext context, PlatformApi api, Guid id) =>
         {
             using var reset = await api.SendAsync(HttpMethod.Delete, $"/api/v1/videos/{id}/chapters", null);
             return context.Done("Saved.");
         });
-        own.MapPost("/account/profile", async (HttpContext context, PlatformApi api, [FromForm] string? displayName) =>
+        own.MapPost("/account/profile", async (HttpContext context, PlatformApi api) =>
         {
-            using var set = await api.SendAsync(HttpMethod.Put, "/api/v1/profile", new { displayName });
-            return context.Done("Saved.");
+            var profile = await api.FindAsync<AuthorInfo>("/api/v1/profile");
+            return await context.SaveAsync(api, HttpMethod.Put, "/api/v1/profile", EditedFields.Profile(profile?.DisplayName));
         });
     }
 
@@ -40,11 +41,9 @@ internal static class CourseActions
             var created = await api.SendAsync<PlaylistInfo>(HttpMethod.Post, "/api/v1/playlists", new { title });
             return context.Done("Created.", $"/playlists/{created.Id}/edit");
         });
-        own.MapPost("/playlists/{id:guid}", async (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
-        {
-            using var changed = await api.SendAsync(HttpMethod.Patch, $"/api/v1/playlists/{id}", VideoForm.ToPatch(form));
-            return context.Done("Saved.");
-        });
+        own.MapPost("/playlists/{id:guid}", (HttpContext context, PlatformApi api, Guid id) =>
+            context.SaveAsync<PlaylistInfo>(api, $"/api/v1/playlists/{id}", EditedFields.Playlist)
+        );
         own.MapPost("/playlists/{id:guid}/delete", async (HttpContext context, PlatformApi api, Guid id) =>
         {
             using var deleted = await api.SendAsync(HttpMethod.Delete, $"/api/v1/playlists/{id}", null);
@@ -71,8 +70,23 @@ internal static class CourseActions
     }
 
     /// <param name="place">From 1.</param>
-    private static async Task<IResult> MoveAsync(HttpContext context, PlatformApi api, Guid id, Guid videoId, [FromForm] int place)
+    /// <param name="from">Where the page showed the video, if it is to move by a step. Other videos may have moved since.</param>
+    private static async Task<IResult> MoveAsync(
+        HttpContext context,
+        PlatformApi api,
+        Guid id,
+        Guid videoId,
+        [FromForm] int place,
+        [FromForm] int? from
+    )
     {
+        var order = (await api.GetAsync<PlaylistInfo>($"/api/v1/playlists/{id}")).Videos.Select(video => video.Id).ToList();
+        if (!order.Contains(videoId)) // the API would add it again
+        {
+            return context.Fail(context.Say("This video was removed from the playlist meanwhile."));
+        }
+
+        place = from is { } shown ? Math.Clamp(order.IndexOf(videoId) + 1 + place.CompareTo(shown), 1, order.Count) : place;
         var body = new { VideoIds = new[] { videoId }, Position = place - 1 };
         using var moved = await api.SendAsync(HttpMethod.Post, $"/api/v1/playlists/{id}/videos", body);
         return context.Done(context.Say("Moved to position {0}.", place));

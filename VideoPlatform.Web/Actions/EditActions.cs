@@ -2,6 +2,7 @@ using System.Net;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
 using VideoPlatform.Web.Components;
+using VideoPlatform.Web.Edits;
 using static VideoPlatform.Web.Components.Marked;
 
 namespace VideoPlatform.Web.Actions;
@@ -52,7 +53,13 @@ internal static class EditActions
 
     private static async Task<IResult> TrimAsync(HttpContext context, PlatformApi api, Guid id, IFormCollection form)
     {
-        var (start, end) = (TimeOf(context, form["start"]) ?? 0, TimeOf(context, form["end"]));
+        var versions = (await api.GetAsync<VersionList>($"/api/v1/videos/{id}/versions")).Versions;
+        var current = versions.FirstOrDefault(version => version.Status == "current");
+        var stored = EditedFields.Trim(current, versions.FirstOrDefault(version => version.Status == "processing") ?? current);
+
+        // The API takes both times, so the one that the visitor left alone is the stored one.
+        var times = FormChanges.Of(form, stored).UnionBy(stored, time => time.Name).ToDictionary(time => time.Name, time => time.Value);
+        var (start, end) = (TimeOf(context, times["start"]) ?? 0, TimeOf(context, times["end"]));
         var body = new
         {
             start,

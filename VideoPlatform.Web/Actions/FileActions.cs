@@ -1,6 +1,7 @@
 using System.Net;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Edits;
 
 namespace VideoPlatform.Web.Actions;
 
@@ -41,15 +42,9 @@ internal static class FileActions
             using var cancelled = await api.SendAsync(HttpMethod.Delete, $"/api/v1/imports/{id}", null);
             return context.Done("Cancelled.");
         });
-        own.MapPost("/videos/{id:guid}/allow-download", async (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
-        {
-            using var changed = await api.SendAsync(
-                HttpMethod.Patch,
-                $"/api/v1/videos/{id}",
-                new { allow_download = form.ContainsKey("allow") }
-            );
-            return context.Done("Saved.");
-        });
+        own.MapPost("/videos/{id:guid}/allow-download", (HttpContext context, PlatformApi api, Guid id) =>
+            context.SaveAsync<Video>(api, $"/api/v1/videos/{id}", EditedFields.Download)
+        );
         own.MapGet(
             "/videos/{id:guid}/{file:regex(^(source|download|analytics)$)}",
             (HttpContext context, PlatformApi api, Guid id, string file) => RelayAsync(context, api, $"videos/{id}/{file}")

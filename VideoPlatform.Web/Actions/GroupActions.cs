@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Edits;
 
 namespace VideoPlatform.Web.Actions;
 
@@ -12,10 +13,10 @@ internal static class GroupActions
             context.Done("Created.", $"/groups/{(await api.Client.CreateGroupAsync(name, context.RequestAborted)).Id}")
         );
         var group = own.MapGroup("/groups/{id:guid}");
-        group.MapPost("", async (HttpContext context, PlatformApi api, Guid id, [FromForm] string name) =>
+        group.MapPost("", async (HttpContext context, PlatformApi api, Guid id) =>
         {
-            await api.Client.RenameGroupAsync(id, name, context.RequestAborted);
-            return context.Done("Saved.", $"/groups/{id}");
+            var stored = EditedFields.Group(await api.Client.GetGroupAsync(id, context.RequestAborted));
+            return await context.SaveAsync(api, HttpMethod.Patch, $"/api/v1/groups/{id}", stored, $"/groups/{id}");
         });
         group.MapPost("/delete", async (HttpContext context, PlatformApi api, Guid id) =>
         {
@@ -28,6 +29,12 @@ internal static class GroupActions
             "/members/{userId:guid}",
             async (HttpContext context, PlatformApi api, Guid id, Guid userId, [FromForm] string role) =>
             {
+                var members = api.Client.ListGroupMembersAsync(id, ct: context.RequestAborted);
+                if (!await members.AnyAsync(member => member.UserId == userId, context.RequestAborted)) // the API would add it again
+                {
+                    return context.Fail(context.Say("This member was removed meanwhile."));
+                }
+
                 await api.Client.SetGroupMemberAsync(id, userId, role, context.RequestAborted);
                 return context.Done("Saved.");
             }

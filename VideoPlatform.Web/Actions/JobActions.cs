@@ -1,5 +1,6 @@
 using System.Net;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Edits;
 using static VideoPlatform.Web.Components.Marked;
 
 namespace VideoPlatform.Web.Actions;
@@ -38,8 +39,10 @@ internal static class JobActions
         own.MapPost("/{of:regex(^(jobs|videos)$)}/{id:guid}/retry", RetryAsync);
         own.MapPost("/videos/{id:guid}/optimize", async (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
         {
-            var body = new { normalize_loudness = bool.TryParse(form["loudness"], out var normalizes) ? normalizes : (bool?)null };
-            using var started = await api.SendAsync(HttpMethod.Post, $"/api/v1/videos/{id}/optimization", body);
+            var path = $"/api/v1/videos/{id}/optimization";
+            var changes = FormChanges.Of(form, EditedFields.Loudness(await api.GetAsync<OptimizationInfo>(path)));
+            bool? normalizes = changes is [var choice] && bool.TryParse(choice.Value, out var chosen) ? chosen : null; // null keeps it
+            using var started = await api.SendAsync(HttpMethod.Post, path, new { normalize_loudness = normalizes });
             return context.Done("It will be optimised in idle time.");
         });
         own.MapGet("/jobs/{id:guid}/download", DownloadAsync);

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Edits;
 using VideoPlatform.Web.Lti;
 
 namespace VideoPlatform.Web.Actions;
@@ -19,11 +20,11 @@ internal static class LtiActions
             await api.Client.CreateLtiPlatformAsync(EditOf(form), context.RequestAborted);
             return context.Done("Saved.", "/admin/lti");
         });
-        own.MapPost("/lti/platforms/{id:guid}", async (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
-        {
-            await api.Client.UpdateLtiPlatformAsync(id, EditOf(form), context.RequestAborted);
-            return context.Done("Saved.");
-        });
+        own.MapPost("/lti/platforms/{id:guid}", async (HttpContext context, PlatformApi api, Guid id) =>
+            (await api.Client.GetLtiSetupAsync(context.RequestAborted)).Platforms.FirstOrDefault(each => each.Id == id) is { } platform
+                ? await context.SaveAsync(api, HttpMethod.Patch, $"/api/v1/lti/platforms/{id}", EditedFields.LtiPlatform(platform))
+                : context.Fail(context.Say("This was deleted meanwhile."))
+        );
         own.MapPost("/lti/platforms/{id:guid}/delete", async (HttpContext context, PlatformApi api, Guid id) =>
         {
             await api.Client.DeleteLtiPlatformAsync(id, context.RequestAborted);

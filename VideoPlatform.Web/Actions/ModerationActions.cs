@@ -1,18 +1,13 @@
-using System.Globalization;
-using System.Net;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
 using VideoPlatform.Web.Components;
+using VideoPlatform.Web.Edits;
 
 namespace VideoPlatform.Web.Actions;
 
 /// <summary>What the forms for reports, takedowns, transfers and storage quotas do.</summary>
 internal static class ModerationActions
 {
-    public const decimal BytesPerGigabyte = 1_000_000_000;
-
-    private const decimal MaxGigabytes = 1_000_000_000;
-
     public static void MapModerationActions(this RouteGroupBuilder own)
     {
         own.MapPost("/videos/{id:guid}/report", ReportAsync).AllowAnonymous();
@@ -23,12 +18,17 @@ internal static class ModerationActions
         });
         own.MapPost("/{of:regex(^(videos|streams)$)}/{id}/takedown", TakeDownAsync);
         own.MapPost("/users/{id:guid}/transfer", TransferAsync);
-        own.MapPost("/users/{id:guid}/storage-quota", (HttpContext context, PlatformApi api, Guid id, [FromForm] string? gigabytes) =>
-            SetQuotaAsync(context, api, $"/api/v1/users/{id}/storage-quota", gigabytes)
-        );
-        own.MapPost("/default-storage-quota", (HttpContext context, PlatformApi api, [FromForm] string? gigabytes) =>
-            SetQuotaAsync(context, api, "/api/v1/usage/default-quota", gigabytes)
-        );
+        own.MapPost("/users/{id:guid}/storage-quota", async (HttpContext context, PlatformApi api, Guid id) =>
+        {
+            var account = (await api.GetAsync<UsageInfo>($"/api/v1/usage?owner={id}")).Accounts.FirstOrDefault(each => each.Id == id);
+            var stored = EditedFields.Quota(account is { HasOwnQuota: true } ? account.Quota : null);
+            return await context.SaveAsync(api, HttpMethod.Put, $"/api/v1/users/{id}/storage-quota", stored);
+        });
+        own.MapPost("/default-storage-quota", async (HttpContext context, PlatformApi api) =>
+        {
+            var stored = EditedFields.Quota((await api.GetAsync<UsageInfo>("/api/v1/usage?limit=1")).DefaultQuota);
+            return await context.SaveAsync(api, HttpMethod.Put, "/api/v1/usage/default-quota", stored);
+        });
     }
 
     private static async Task<IResult> ReportAsync(HttpContext context, PlatformApi api, Guid id, [FromForm] string? reason)
@@ -57,17 +57,5 @@ internal static class ModerationActions
                 ? context.Say("Videos transferred: {0}.", moved.Transferred)
                 : context.Say("Videos transferred: {0}. Transfer again for the rest.", moved.Transferred)
         );
-    }
-
-    private static async Task<IResult> SetQuotaAsync(HttpContext context, PlatformApi api, string path, string? gigabytes)
-    {
-        long? bytes =
-            string.IsNullOrWhiteSpace(gigabytes) ? null
-            : decimal.TryParse(gigabytes, NumberStyles.Float, CultureInfo.InvariantCulture, out var size)
-            && size is >= 0 and <= MaxGigabytes
-                ? (long)Math.Ceiling(size * BytesPerGigabyte)
-            : throw new VideoPlatformException(HttpStatusCode.BadRequest, context.Say("Enter a number of gigabytes, such as 50 or 0.5."));
-        using var set = await api.SendAsync(HttpMethod.Put, path, new { bytes });
-        return context.Done("Saved.");
     }
 }

@@ -37,6 +37,12 @@ internal static class ShareActions
             "/{granteeId:guid}",
             async (HttpContext context, PlatformApi api, string id, Guid granteeId, [FromForm] string role) =>
             {
+                var grants = (await api.Client.GetAccessAsync(kind, id, context.RequestAborted)).Grants;
+                if (grants.All(grant => grant.Id != granteeId)) // the API would share again
+                {
+                    return context.Fail(context.Say("This is no longer shared with them."));
+                }
+
                 await api.Client.GrantAccessAsync(kind, id, granteeId, role, context.RequestAborted);
                 return context.Done("Saved.");
             }

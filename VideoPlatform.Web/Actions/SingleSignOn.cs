@@ -41,7 +41,7 @@ internal static partial class SingleSignOn
 
     public static void MapSingleSignOn(this RouteGroupBuilder web)
     {
-        web.MapGet("/sso", StartAsync);
+        web.MapGet("/sso", StartAsync).AllowHead();
         web.MapPost("/sso/join", (HttpContext context, [FromForm] string token) => Intend(context, token));
         web.MapPost("/sso/connect", (HttpContext context) => Intend(context, Connect)).RequireAuthorization();
     }
@@ -79,7 +79,7 @@ internal static partial class SingleSignOn
         handler.Events.OnRemoteFailure = failed =>
         {
             failed.HandleResponse();
-            return Fail(failed.HttpContext, failed.Failure).ExecuteAsync(failed.HttpContext);
+            return Fail(failed.HttpContext, failed.Failure, failed.Properties?.RedirectUri).ExecuteAsync(failed.HttpContext);
         };
     }
 
@@ -103,7 +103,11 @@ internal static partial class SingleSignOn
             return Results.NotFound();
         }
 
-        context.Response.Cookies.Delete(Intent);
+        if (!HttpMethods.IsHead(context.Request.Method)) // which leaves the invitation to the visit
+        {
+            context.Response.Cookies.Delete(Intent);
+        }
+
         try
         {
             await context.ChallengeAsync(
@@ -118,7 +122,7 @@ internal static partial class SingleSignOn
         }
         catch (InvalidOperationException exception) // the discovery document is unavailable
         {
-            return Fail(context, exception);
+            return Fail(context, exception, next);
         }
     }
 
@@ -153,20 +157,23 @@ internal static partial class SingleSignOn
         }
         catch (VideoPlatformException refusal)
         {
-            return context.Refuse(refusal.Message, intent == Connect ? "/account" : "/sign-in");
+            return context.Refuse(refusal.Message, intent == Connect ? "/account" : RetryOf(next));
         }
         catch (HttpRequestException exception)
         {
-            return Fail(context, exception);
+            return Fail(context, exception, next);
         }
     }
 
     /// <summary>Does not show the reason, which anyone can put into the callback's URL.</summary>
-    private static IResult Fail(HttpContext context, Exception? failure)
+    private static IResult Fail(HttpContext context, Exception? failure, string? next)
     {
         Log.Failed(context.RequestServices.GetRequiredService<ILogger<VerifiableNonces>>(), failure?.GetBaseException().Message);
-        return context.Refuse(context.Say("Single sign-on failed or was cancelled. Try again."), "/sign-in");
+        return context.Refuse(context.Say("Single sign-on failed or was cancelled. Try again."), RetryOf(next));
     }
+
+    /// <summary>Another attempt, also with a password, still leads to the page that was wanted.</summary>
+    private static string RetryOf(string? next) => SignInLinks.To(next == Start ? null : next);
 
     private static partial class Log
     {

@@ -1,4 +1,5 @@
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Edits;
 using static VideoPlatform.Web.Components.Marked;
 
 namespace VideoPlatform.Web.Actions;
@@ -8,12 +9,7 @@ internal static class SiteActions
 {
     public static void MapSiteActions(this RouteGroupBuilder own)
     {
-        own.MapPost("/site", async (HttpContext context, PlatformApi api, IFormCollection form) =>
-        {
-            SiteEdit edit = new(form["name"], form["accent"], form["text"], form["imprint"], form["privacy"], form["terms"]);
-            await api.Client.UpdateSiteAsync(edit, context.RequestAborted);
-            return context.Done("Saved.");
-        });
+        own.MapPost("/site", (HttpContext context, PlatformApi api) => context.SaveAsync<SiteInfo>(api, "/api/v1/site", EditedFields.Site));
         own.MapImageUpload("/site/logo", _ => "/api/v1/site/logo", Text("The logo was changed."));
         own.MapPost("/site/logo/delete", async (HttpContext context, PlatformApi api) =>
         {

@@ -1,6 +1,6 @@
-using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Edits;
 
 namespace VideoPlatform.Web.Actions;
 
@@ -14,19 +14,8 @@ internal static class UserActions
                 ? context.Fail(reason)
                 : context.Done("The mail server has accepted the mail.")
         );
-        own.MapPost(
-            "/users/{id:guid}",
-            async (HttpContext context, PlatformApi api, Guid id, [FromForm] string? dailyQuota, [FromForm] string role) =>
-            {
-                // The API explains what is no number.
-                JsonNode? quota =
-                    string.IsNullOrWhiteSpace(dailyQuota) ? null
-                    : int.TryParse(dailyQuota, out var videos) ? videos
-                    : dailyQuota;
-                JsonObject change = new() { ["role"] = role, ["daily_quota"] = quota };
-                using var changed = await api.SendAsync(HttpMethod.Patch, $"/api/v1/users/{id}", change);
-                return context.Done("Saved.");
-            }
+        own.MapPost("/users/{id:guid}", (HttpContext context, PlatformApi api, Guid id) =>
+            context.SaveAsync<Account>(api, $"/api/v1/users/{id}", EditedFields.User)
         );
         own.MapPost("/users/{id:guid}/suspend", async (HttpContext context, PlatformApi api, Guid id) =>
         {

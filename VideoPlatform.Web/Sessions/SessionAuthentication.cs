@@ -58,8 +58,7 @@ internal sealed class SessionAuthentication(
             return Response.WriteAsJsonAsync(new { }, Context.RequestAborted);
         }
 
-        var wanted = HttpMethods.IsGet(Request.Method) ? $"{Request.Path}{Request.QueryString}" : "/";
-        Response.Redirect($"/sign-in?next={Uri.EscapeDataString(wanted)}");
+        Response.Redirect(SignInLinks.To(SignInLinks.NextOf(Request.Method, Request.Path, Request.QueryString)));
         return Task.CompletedTask;
     }
 }

@@ -2,6 +2,7 @@
 import { ask } from './ask.js';
 import './captions/elements.ts';
 import { forgetDraft } from './drafts.ts';
+import { save } from './edits/save.ts';
 import { showGiven } from './given.ts';
 import './languages.ts';
 import { refresh, watchParts, watchVideos } from './live.js';
@@ -9,6 +10,7 @@ import { more, renew, restart, watchEnds } from './paging.js';
 import { post } from './post.js';
 import './reorder.ts';
 import { chooseAll, chooseNone, chosen, countChosen } from './selection.ts';
+import './sign-in.ts';
 import { t } from './texts.js';
 import { readable } from './times.js';
 import { toast } from './toast.js';
@@ -28,7 +30,7 @@ document.addEventListener('submit', async event => {
   complain(form);
   const data = new FormData(form, submitter);
   try {
-    const answer = await post(form.getAttribute('action'), data);
+    const answer = await save(form.getAttribute('action'), data, form);
     forgetDraft(form);
     if (form.dataset.answer === 'copy') showGiven(answer, form);
     else if (answer.to) return location.assign(answer.to);
@@ -47,7 +49,8 @@ async function show(form) {
   const part = form.closest('[data-refresh]');
   const rows = chosen().map(input => input.closest('[data-key]'));
   if (form.id === 'chosen') rows.forEach(row => (row.querySelector('input[name=ids]').checked = false));
-  if ((await refresh()) && part) form.reset(); // to what is stored now
+  // A form that edits something follows what is stored by itself, and keeps what was typed meanwhile (drafts.ts).
+  if ((await refresh()) && part && !form.querySelector('[name^="was."]')) form.reset();
   if (form.id === 'chosen') await renew(rows);
   countChosen();
   // The row with the focus was removed.
@@ -160,7 +163,7 @@ addEventListener('refreshed', () => {
 if (document.querySelector('[data-chart]')) import('./chart.js');
 if (document.querySelector('a[href$="?tab=edit"], [data-editing]')) import('./editing.ts');
 if (document.querySelector('[data-whip]')) import('./studio/panel.ts');
-if (document.querySelector('[data-zone]')) import('./studio/zone.ts');
+if (byId('zones')) import('./studio/zone.ts');
 if (document.querySelector('[data-lti]')) import('./lti/start.ts');
 if (document.querySelector('[data-live-status]')) import('./audience.ts');
 if (document.querySelector('[data-link]')) import('./link.ts');

@@ -2,6 +2,7 @@
 import './ask.js';
 import './captions/cues.ts';
 import './drafts.ts';
+import './edits/save.ts';
 import './live.js';
 import './post.js';
 import './times.js';

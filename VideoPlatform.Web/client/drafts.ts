@@ -1,4 +1,6 @@
 // Keeps what was typed into a form with data-draft while another tab of the page is open, and asks before the page is left with it.
+// A form that edits something has a hidden field was.NAME with each stored value (ActionForm.razor). A refresh renews it, so a draft
+// remembers the value that its author started from.
 import { ask } from './ask.js';
 import { t } from './texts.js';
 
@@ -9,35 +11,89 @@ export type Editor = HTMLElement & { hasChanges?: () => boolean };
 
 const changedEditor = () => [...document.querySelectorAll<Editor>('[data-guarded]')].find(editor => editor.hasChanges?.());
 
-/** The changed values of each form, by its action and the field's name. Other fields keep following what is stored. */
-const drafts = new Map<string, Map<string, string>>();
+type Change = { value: string; was?: string; isText: boolean };
 
-const fieldsOf = (form: HTMLFormElement) => [...form.querySelectorAll<Field>('input:not([type=hidden], [type=file]), textarea, select')];
+/** The changes of each form, by its action and the field's name. Other fields keep following what is stored. */
+const drafts = new Map<string, Map<string, Change>>();
+
+const left = `drafts:${document.body.dataset.account}:${location.pathname}`;
+
+const fieldsOf = (form: HTMLFormElement) =>
+  [...form.elements].filter((field): field is Field => field.matches('input:not([type=hidden], [type=file]), textarea, select'));
+const storedOf = (field: Field) => field.form?.elements.namedItem(`was.${field.name}`) as HTMLInputElement | null;
+const defaultOf = (field: HTMLSelectElement) => (field.querySelector<HTMLOptionElement>('[selected]') ?? field.options[0])?.value;
 const isChoice = (field: Field): field is HTMLInputElement & { type: 'radio' | 'checkbox' } => ['radio', 'checkbox'].includes(field.type);
 const draftOf = (field: Field) => (isChoice(field) && !field.checked ? '' : field.value);
 
 function isChanged(field: Field): boolean {
-  if (field instanceof HTMLSelectElement)
-    return field.value !== (field.querySelector<HTMLOptionElement>('[selected]') ?? field.options[0])?.value;
+  if (field instanceof HTMLSelectElement) return field.value !== defaultOf(field);
   if (!isChoice(field)) return field.value !== field.defaultValue;
   return field.checked !== field.defaultChecked && (field.checked || field.type === 'checkbox');
 }
 
 function keep(form: HTMLFormElement): void {
+  const changeOf = (field: Field): Change => ({
+    value: draftOf(field),
+    was: drafts.get(form.action)?.get(field.name)?.was ?? storedOf(field)?.value,
+    isText: !isChoice(field) && !(field instanceof HTMLSelectElement),
+  });
   const changed = fieldsOf(form).filter(isChanged);
-  if (changed.length) drafts.set(form.action, new Map(changed.map(field => [field.name, draftOf(field)])));
+  if (changed.length) drafts.set(form.action, new Map(changed.map(field => [field.name, changeOf(field)])));
   else drafts.delete(form.action);
   mark(form);
 }
 
+/** A field that was once touched no longer follows its default by itself, and its old value would be saved as a change. */
+function follow(field: Field): void {
+  if (isChoice(field)) field.checked = field.defaultChecked;
+  else if (isChanged(field)) field.value = field instanceof HTMLSelectElement ? defaultOf(field) : field.defaultValue;
+}
+
 function restore(form: HTMLFormElement): void {
   for (const field of fieldsOf(form)) {
-    const value = drafts.get(form.action)?.get(field.name);
-    if (value === undefined) continue;
-    if (isChoice(field)) field.checked = field.value === value;
+    const value = drafts.get(form.action)?.get(field.name)?.value;
+    if (value === undefined) {
+      if (storedOf(field)) follow(field);
+    } else if (isChoice(field)) field.checked = field.value === value;
     else if (field.value !== value) field.value = value; // setting it would move the caret
   }
   mark(form);
+}
+
+const restoreAll = () => document.querySelectorAll<HTMLFormElement>('form[data-draft]').forEach(restore);
+
+/** What the form shows is no longer a change, even if the page cannot be refreshed. */
+function settle(form: HTMLFormElement): void {
+  const shown = new FormData(form);
+  for (const field of fieldsOf(form)) {
+    const stored = storedOf(field);
+    if (!stored) continue;
+    stored.value = `${shown.get(field.name) ?? ''}`;
+    if (field instanceof HTMLSelectElement) for (const option of field.options) option.defaultSelected = option.selected;
+    else if (isChoice(field)) field.defaultChecked = field.checked;
+    else field.defaultValue = field.value;
+    Object.assign(form.closest('[data-refresh]') ?? {}, { source: undefined }); // parts.js must not take the part for current
+  }
+}
+
+/** Typed text comes back with the browser's Back. A choice does not: the page must not choose an audience for the visitor. */
+function leave(): void {
+  const texts = [...drafts]
+    .map(([action, changes]) => [action, [...changes].filter(([, { isText, was }]) => isText && was !== undefined)] as const)
+    .filter(([, changes]) => changes.length > 0);
+  try {
+    if (texts.length > 0) sessionStorage.setItem(left, JSON.stringify(texts));
+    else sessionStorage.removeItem(left);
+  } catch {} // a sandboxed frame has no storage
+}
+
+function comeBack(): void {
+  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  try {
+    const texts: [string, [string, Change][]][] = JSON.parse(sessionStorage.getItem(left) ?? '[]');
+    if (visit?.type === 'back_forward') for (const [action, changes] of texts) drafts.set(action, new Map(changes));
+  } catch {}
+  if (drafts.size > 0) restoreAll();
 }
 
 /** The style sheet shows this text. */
@@ -48,6 +104,7 @@ function mark(form: HTMLFormElement): void {
 /** Call it when a form was accepted. One that resets or deletes something ends the drafts of that thing too. */
 export function forgetDraft(form: HTMLFormElement): void {
   if (drafts.delete(form.action)) mark(form);
+  settle(form);
   const ended = form.getAttribute('action')?.match(/^(.+\/)(?:reset|delete)$/)?.[1];
   for (const action of drafts.keys()) if (ended && `${action}/`.includes(ended)) drafts.delete(action);
 }
@@ -65,8 +122,15 @@ async function guardTab(event: Event): Promise<void> {
 
 addEventListener('click', guardTab, { capture: true });
 document.addEventListener('input', ({ target }) => {
-  const form = (target as Element).closest<HTMLFormElement>('form[data-draft]');
-  if (form) keep(form);
+  const { form } = target as Field;
+  if (form?.matches('[data-draft]')) keep(form);
 });
-addEventListener('refreshed', () => document.querySelectorAll<HTMLFormElement>('form[data-draft]').forEach(restore));
+document.addEventListener('formdata', event => {
+  for (const [name, { was }] of drafts.get((event.target as HTMLFormElement).action) ?? []) {
+    if (was !== undefined) (event as FormDataEvent).formData.set(`was.${name}`, was);
+  }
+});
+addEventListener('refreshed', restoreAll);
+addEventListener('pagehide', leave);
 addEventListener('beforeunload', event => (drafts.size > 0 || changedEditor()) && event.preventDefault());
+comeBack();

@@ -24,7 +24,7 @@ export async function post(action, form) {
   if (response.ok && answer) return answer;
   const { status } = response;
   const words = status === 401 ? t('You were signed out. Sign in again in another tab, then try again.') : t('The server answered {0}. Try again.', status);
-  throw Object.assign(new Error(answer?.message ?? answer?.detail ?? words), { isPassing: status > 501 && status < 505 });
+  throw Object.assign(new Error(answer?.message ?? answer?.detail ?? words), { isPassing: status > 501 && status < 505, status, conflicts: answer?.conflicts });
 }
 
 async function freshToken() {

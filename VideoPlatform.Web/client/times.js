@@ -1,3 +1,5 @@
+import { showLocalTimes } from './edits/local-times.ts';
+
 const units = [['day', 86400], ['hour', 3600], ['minute', 60]];
 const relative = new Intl.RelativeTimeFormat(document.documentElement.lang, { numeric: 'auto' });
 const absolute = new Intl.DateTimeFormat(document.documentElement.lang, { dateStyle: 'medium', timeStyle: 'short' });
@@ -13,6 +15,7 @@ function nameOf(tag) {
 
 /** Writes the times below an element in the visitor's zone: "5 minutes ago", and after a week the date. Names its languages. */
 export function readable(element) {
+  showLocalTimes(element);
   for (const name of element.querySelectorAll('[data-language-name]')) name.textContent = nameOf(name.dataset.languageName);
   for (const time of element.querySelectorAll('time[datetime]')) {
     const at = new Date(time.dateTime);

@@ -1,5 +1,6 @@
 // One file of the upload page: its row, its upload, and its processing afterwards.
 import { ask } from './ask.js';
+import { save } from './edits/save.ts';
 import { follow, tell } from './live.js';
 import { post } from './post.js';
 import { t, translated } from './texts.js';
@@ -183,7 +184,8 @@ export class UploadRow {
     this.become('stored', t('{0}, done', size(this.size)));
     if (this.page.isAlone()) announce(t('{0} is uploaded.', this.name));
     this.page.left(this);
-    if (JSON.stringify(told) !== JSON.stringify(this.description)) this.describe();
+    this.stored = { ...told };
+    this.describe();
     this.follow();
   }
 
@@ -240,11 +242,22 @@ export class UploadRow {
   }
 
   /** Title and visibility can change at any time. Before the file is stored, the server has no video to change. */
-  async describe() {
+  describe() {
     if (this.kept) this.keep();
-    if (!this.videoId) return;
+    if (this.videoId) this.saving = Promise.resolve(this.saving).then(() => this.saveChanges()); // each starts from the one before
+  }
+
+  async saveChanges() {
+    const changes = Object.entries(this.description).filter(([name, value]) => value !== this.stored[name]);
+    if (changes.length === 0) return;
+    const data = form(Object.fromEntries(changes.flatMap(([name, value]) => [[name, value], [`was.${name}`, this.stored[name]]])));
     try {
-      await post(`/web/videos/${this.videoId}`, form(this.description));
+      await save(`/web/videos/${this.videoId}`, data);
+      if (this.state !== 'failed' && this.state !== 'over') this.problem.hidden = true;
+      for (const [name, value] of changes) {
+        this.stored[name] = data.get(name);
+        if (data.get(name) !== value) this[name].value = data.get(name);
+      }
     } catch (failure) {
       this.problem.hidden = false;
       this.problem.textContent = failure.message;

@@ -46,7 +46,7 @@ public sealed class LivePageTests(Site site) : IClassFixture<Site>
         Assert.Contains($"href=\"/channels/{Id}\"", page, StringComparison.Ordinal);
         Assert.DoesNotContain("name=\"visibility\"", (await site.OpenAsync($"/channels/{Id}")).Html, StringComparison.Ordinal);
         using var saved = await site.PostAsync($"/web/channels/{Id}/details", $"/channels/{Id}", ("title", "Monday"));
-        Assert.Contains(site.Asked, asked => asked is { Method: "PATCH", Body: """{"title":"Monday","nextStartAt":null}""" });
+        Assert.Contains(site.Asked, asked => asked is { Method: "PATCH", Body: """{"title":"Monday"}""" });
     }
 
     [Theory]

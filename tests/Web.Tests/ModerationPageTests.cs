@@ -28,11 +28,12 @@ public sealed class ModerationPageTests(Site site) : IClassFixture<Site>
 
     [Theory]
     [InlineData("0.5", """{"bytes":500000000}""")]
-    [InlineData("", "{}")]
+    [InlineData("", """{"bytes":null}""")]
     [InlineData("1e20", null)]
     public async Task A_quota_is_sent_in_bytes(string gigabytes, string? sent)
     {
         var path = $"/users/{Guid.NewGuid()}/storage-quota";
+        site.Answer("/api/v1/usage", 200, """{"accounts":[]}""");
         site.Answer($"/api/v1{path}", 200, "{}");
         using var response = await site.PostAsync($"/web{path}", $"/watch/{_id}/report", ("gigabytes", gigabytes));
         Assert.Equal(sent is null ? HttpStatusCode.BadRequest : HttpStatusCode.OK, response.StatusCode);

@@ -51,6 +51,7 @@ public sealed class SharePanelTests(Site site) : IClassFixture<Site>
     [InlineData($"channels/ch_1/access/{Other}", "/remove", "DELETE", "")]
     public async Task Its_forms_grant_change_and_remove(string path, string verb, string method, string body)
     {
+        site.Answer($"/api/v1/playlists/{Id}/access", 200, Access(Sam));
         site.Answer($"/api/v1/{path}", 200, Sam);
         using var response = await site.PostAsync($"/web/{path}{verb}", "/upload", ("to", "sam@school.example"), ("role", "editor"));
 

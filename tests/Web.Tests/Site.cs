@@ -72,9 +72,13 @@ public sealed partial class Site : IAsyncLifetime
     /// <param name="path">Without the query, which every answer ignores.</param>
     public void Answer(string path, int status, string json) => _answers[path] = (status, json);
 
-    public async Task<(HttpStatusCode Status, string Html, HttpResponseMessage Response)> OpenAsync(string path, bool isSignedIn = true)
+    public async Task<(HttpStatusCode Status, string Html, HttpResponseMessage Response)> OpenAsync(
+        string path,
+        bool isSignedIn = true,
+        HttpMethod? method = null
+    )
     {
-        using HttpRequestMessage request = new(HttpMethod.Get, path);
+        using HttpRequestMessage request = new(method ?? HttpMethod.Get, path);
         request.Headers.Add("Accept", "text/html");
         request.Headers.Add("Cookie", $"videoplatform-language={Language}{(isSignedIn ? $"; videoplatform-session={Session}" : "")}");
         var response = await Http.SendAsync(request, Ct);

@@ -159,6 +159,7 @@ public sealed class StudioTests : IClassFixture<Site>
     [Fact]
     public async Task A_trim_that_ends_before_it_starts_is_explained()
     {
+        _site.Answer($"{VideoApi}/versions", 200, """{"versions":[{"version":1,"status":"current","source_duration":60}]}""");
         using var response = await _site.PostAsync($"/web/videos/{Id}/trim", "/upload", ("start", "0:09"), ("end", "4"));
         Assert.Contains("The end must come after the start.", await response.Content.ReadAsStringAsync(Ct));
     }

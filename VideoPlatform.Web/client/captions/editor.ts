@@ -1,13 +1,15 @@
-// Corrects the cues of a track. It is saved as a whole, and only if it has not changed elsewhere.
+// Corrects the cues of a track. It is saved as a whole, so what has changed elsewhere is merged into it first.
 import type { Editor } from '../drafts.ts';
 import { post } from '../post.js';
 import { t } from '../texts.js';
 import { toast } from '../toast.js';
 import { type Cue, fetchCues, plainOf, secondsOf, timeOf, unescaped, webVttOf } from './cues.ts';
 import { folded } from './folding.ts';
+import { type EditedCue, edited, merge } from './merge.ts';
 import { partOf, videoOfPage } from './page.ts';
 
 const pageSize = 20;
+const maxMerges = 3;
 
 /** Tags such as <i> stay: the server escapes those that it does not know. */
 const escaped = (typed: string) =>
@@ -35,8 +37,8 @@ export async function start(root: Editor): Promise<void> {
     return;
   }
 
-  const { cues } = track;
-  let saved = webVttOf(cues);
+  let stored = track;
+  let cues = edited(stored.cues);
   let first = 0;
 
   function show(from: number) {
@@ -86,19 +88,34 @@ export async function start(root: Editor): Promise<void> {
     return row;
   }
 
+  async function save(merges = 0): Promise<void> {
+    const [sent, data] = [new Map(cues.map((cue): [EditedCue, Cue] => [cue, { ...cue, was: undefined } as Cue])), new FormData(form)];
+    data.set('language', language);
+    data.set('etag', stored.etag);
+    data.set('file', new File([webVttOf(cues)], 'captions.vtt'));
+    try {
+      stored = { etag: (await post(address, data)).etag, cues: [...sent.values()] };
+      for (const cue of cues) cue.was = sent.get(cue);
+    } catch (failure) {
+      const isOutdated = (failure as { status?: number }).status === 412 && merges < maxMerges;
+      const theirs = isOutdated && (await fetchCues(`${address}/${language}`).catch(() => undefined));
+      if (!theirs) throw failure;
+      const merged = await merge(stored.cues, cues, theirs.cues);
+      if (!merged) throw new Error(t('Not saved, because this was also changed elsewhere.'));
+      [stored, cues] = [theirs, merged];
+      show(first);
+      await save(merges + 1);
+    }
+  }
+
   form.addEventListener('submit', async () => {
     if (form.ariaBusy) return;
     const wrong = cues.findIndex(cue => cue.end <= cue.start);
     complain(wrong < 0 ? '' : t('The cue at {0} must end after it starts.', timeOf(cues[wrong].start)));
     if (wrong >= 0) return reveal(wrong);
-    const [text, data] = [webVttOf(cues), new FormData(form)];
-    data.set('language', language);
-    data.set('etag', track.etag);
-    data.set('file', new File([text], 'captions.vtt'));
     form.ariaBusy = 'true';
     try {
-      track.etag = (await post(address, data)).etag;
-      saved = text;
+      await save();
       toast(t('Saved. Players get the change when they are loaded again.'));
     } catch (failure) {
       complain((failure as Error).message);
@@ -115,6 +132,6 @@ export async function start(root: Editor): Promise<void> {
   earlier.onclick = () => form.reportValidity() && focus(first - pageSize);
   later.onclick = () => form.reportValidity() && focus(first + pageSize);
   search.oninput = () => show(0);
-  root.hasChanges = () => webVttOf(cues) !== saved;
+  root.hasChanges = () => webVttOf(cues) !== webVttOf(stored.cues);
   show(0);
 }

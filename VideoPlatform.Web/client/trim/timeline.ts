@@ -67,14 +67,6 @@ function start(): void {
   }
   panel.addEventListener('change', follow);
   addEventListener('refreshed', follow);
-  // A correction of an unfinished trim must not lose the removal.
-  panel.addEventListener('reset', () => {
-    for (const box of panel.querySelectorAll<HTMLInputElement>('[type=checkbox]')) {
-      const { checked } = box;
-      setTimeout(() => Object.assign(box, { checked }));
-    }
-    setTimeout(follow);
-  });
   place('--served-start', servedStart);
   place('--served-end', Number(timeline.dataset.end));
   timeline.hidden = false;

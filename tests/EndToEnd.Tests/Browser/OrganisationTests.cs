@@ -74,6 +74,25 @@ public sealed class OrganisationTests(Platform platform, Organisation organisati
     }
 
     [Fact]
+    public async Task The_provider_returns_to_the_link_that_needed_an_account_also_after_a_failure()
+    {
+        var link = $"/watch/{Guid.NewGuid()}?list=a%26b#t=5";
+        await using var person = await Visitor.OpenAsync(platform);
+        await person.Page.GotoAsync(link);
+        await person.PressAsync(person.Page.Locator("main .button").First);
+        await person.FollowAsync(Provider);
+        await person.Page.GetByLabel("Name at the provider").WaitForAsync();
+        await person.Page.Context.ClearCookiesAsync(new() { NameRegex = new("^.AspNetCore.Correlation") });
+        await AllowAsync(person, _name);
+        await Expect(person.Page.Locator(".toast")).ToContainTextAsync("Single sign-on failed");
+
+        await person.FollowAsync(Provider); // the provider knows the person now
+
+        await Expect(person.Page.Locator("h1")).ToHaveTextAsync("Not found");
+        Assert.EndsWith(link, person.Page.Url, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_existing_account_is_reached_by_the_provider_only_after_its_owner_has_connected_it()
     {
         await platform.Http.PostForJsonAsync("/api/v1/auth/join", new { token = (await InviteAsync()).Split('#')[1], Password });

@@ -48,7 +48,8 @@ internal sealed class Visitor : IAsyncDisposable
         Account? account = null,
         Device device = Device.Mouse,
         TcpProxy? network = null,
-        string? locale = null
+        string? locale = null,
+        string? timeZone = null
     )
     {
         var chromium = Executables.FindAll("chromium").FirstOrDefault()
@@ -73,6 +74,7 @@ internal sealed class Visitor : IAsyncDisposable
             {
                 BaseURL = address,
                 Locale = locale,
+                TimezoneId = timeZone,
                 ViewportSize = new() { Width = device == Device.Mouse ? 1280 : 390, Height = 800 },
                 ColorScheme = device == Device.Mouse ? ColorScheme.Light : ColorScheme.Dark,
             }

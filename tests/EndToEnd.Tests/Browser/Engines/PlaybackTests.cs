@@ -92,7 +92,7 @@ public sealed class PlaybackTests(Platform platform)
         var token = (await owner.PostAsync($"/api/v1/videos/{video}/playback-tokens", new { })).GetProperty("token");
         await using var watcher = await Watcher.OpenAsync(engine);
         await watcher.GoAsync(platform, $"/watch/{video}");
-        await watcher.UntilAsync("!video && document.body.innerText.includes('Not found')");
+        await watcher.UntilAsync("!video && document.body.innerText.includes('Sign in to continue')");
         await watcher.GoAsync(platform, $"/watch/{video}?token={token}&t=5");
         await watcher.UntilAsync("video.currentTime === 5 && !video.seeking");
         await watcher.PlayAsync();
