@@ -114,7 +114,9 @@ internal static class VersionJobs
         await connection.ExecuteAsync(
             """
             with job as (
-                update jobs set version = (select max(version) + 1 from jobs where video_id = $2) where id = $1 returning version),
+                update jobs set version = (select max(version) + 1 from jobs where video_id = $2),
+                    sequence = default -- 1.0.0 takes the newest job for the pending edit
+                where id = $1 returning version),
             optimization as (update optimizations o set version = job.version from job where o.job_id = $1),
             letter as (update dead_letters set task_id = (select id from tasks where job_id = $1 and kind = 'plan') where job_id = $1),
             withdrawn as (delete from early_segments where job_id = $1),

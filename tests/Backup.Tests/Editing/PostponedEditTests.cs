@@ -66,6 +66,10 @@ public sealed class PostponedEditTests(Studio studio) : IClassFixture<Studio>
     {
         var (video, stopped) = await StopEditAsync("trim", "paused");
         await Repairs.StartNextAsync(long.MaxValue, Ct);
+        Assert.Equal(
+            stopped.JobId,
+            await studio.Store.ScalarAsync<Guid>("select id from jobs where video_id = $1 order by sequence desc limit 1", video)
+        );
         await studio.Store.ExecuteAsync("update jobs set state = 'queued' where id = $1", stopped.JobId);
 
         Assert.Equal(stopped.JobId, (await studio.PublishAsync()).JobId);
