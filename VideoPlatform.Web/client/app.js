@@ -29,9 +29,10 @@ document.addEventListener('submit', async event => {
   form.ariaBusy = 'true';
   complain(form);
   const data = new FormData(form, submitter);
+  const sent = new FormData(form); // a conflict changes the data
   try {
     const answer = await save(form.getAttribute('action'), data, form);
-    forgetDraft(form);
+    forgetDraft(form, sent);
     if (form.dataset.answer === 'copy') showGiven(answer, form);
     else if (answer.to) return location.assign(answer.to);
     else toast(answer.message, false, submitter?.dataset.undo && (() => undo(form, data, submitter.dataset.undo)));

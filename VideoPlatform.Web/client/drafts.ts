@@ -31,13 +31,12 @@ function isChanged(field: Field): boolean {
   return field.checked !== field.defaultChecked && (field.checked || field.type === 'checkbox');
 }
 
-function keep(form: HTMLFormElement): void {
+function keep(form: HTMLFormElement, changed = fieldsOf(form).filter(isChanged)): void {
   const changeOf = (field: Field): Change => ({
     value: draftOf(field),
     was: drafts.get(form.action)?.get(field.name)?.was ?? storedOf(field)?.value,
     isText: !isChoice(field) && !(field instanceof HTMLSelectElement),
   });
-  const changed = fieldsOf(form).filter(isChanged);
   if (changed.length) drafts.set(form.action, new Map(changed.map(field => [field.name, changeOf(field)])));
   else drafts.delete(form.action);
   mark(form);
@@ -57,23 +56,32 @@ function restore(form: HTMLFormElement): void {
     } else if (isChoice(field)) field.checked = field.value === value;
     else if (field.value !== value) field.value = value; // setting it would move the caret
   }
+  // A change that is stored by now is none. Otherwise going back to the value before it would not be saved.
+  const changes = drafts.get(form.action);
+  const differing = fieldsOf(form).filter(isChanged);
+  for (const { name } of fieldsOf(form).filter(storedOf)) if (!differing.some(field => field.name === name)) changes?.delete(name);
+  if (changes?.size === 0) drafts.delete(form.action);
   mark(form);
 }
 
 const restoreAll = () => document.querySelectorAll<HTMLFormElement>('form[data-draft]').forEach(restore);
 
-/** What the form shows is no longer a change, even if the page cannot be refreshed. */
-function settle(form: HTMLFormElement): void {
+/** What was sent is no longer a change, even if the page cannot be refreshed. What was entered since then still is. */
+function settle(form: HTMLFormElement, sent: FormData): void {
   const shown = new FormData(form);
+  const later: Field[] = [];
   for (const field of fieldsOf(form)) {
     const stored = storedOf(field);
     if (!stored) continue;
-    stored.value = `${shown.get(field.name) ?? ''}`;
-    if (field instanceof HTMLSelectElement) for (const option of field.options) option.defaultSelected = option.selected;
+    stored.value = `${sent.get(field.name) ?? ''}`;
+    if (shown.get(field.name) !== sent.get(field.name)) {
+      if (!isChoice(field) || field.type === 'checkbox' || field.checked) later.push(field);
+    } else if (field instanceof HTMLSelectElement) for (const option of field.options) option.defaultSelected = option.selected;
     else if (isChoice(field)) field.defaultChecked = field.checked;
     else field.defaultValue = field.value;
     Object.assign(form.closest('[data-refresh]') ?? {}, { source: undefined }); // parts.js must not take the part for current
   }
+  if (later.length > 0) keep(form, later);
 }
 
 /** Typed text comes back with the browser's Back. A choice does not: the page must not choose an audience for the visitor. */
@@ -102,9 +110,9 @@ function mark(form: HTMLFormElement): void {
 }
 
 /** Call it when a form was accepted. One that resets or deletes something ends the drafts of that thing too. */
-export function forgetDraft(form: HTMLFormElement): void {
+export function forgetDraft(form: HTMLFormElement, sent = new FormData(form)): void {
   if (drafts.delete(form.action)) mark(form);
-  settle(form);
+  settle(form, sent);
   const ended = form.getAttribute('action')?.match(/^(.+\/)(?:reset|delete)$/)?.[1];
   for (const action of drafts.keys()) if (ended && `${action}/`.includes(ended)) drafts.delete(action);
 }

@@ -4,7 +4,7 @@ const fragment = /^#[\w=:.,-]{1,20}$/.test(location.hash) ? location.hash : '';
 const continued = (next: string) => (next === '' || next.includes('#') ? next : next + fragment);
 
 for (const field of document.querySelectorAll<HTMLInputElement>('input[type=hidden][name=next]')) field.value = continued(field.value);
-for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href*="?next="]')) {
+for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href^="/"][href*="?next="]')) {
   link.search = `${new URLSearchParams({ next: continued(new URLSearchParams(link.search).get('next') ?? '') })}`;
 }
 

@@ -126,6 +126,31 @@ public sealed class TwoTabsTests(Platform platform)
         await Expect(form.Locator("[name=description]")).ToHaveValueAsync("Typed");
         await SaveAsync(form);
         Assert.Equal("Theirs, Typed, private", await StoredAsync());
+
+        // Another tab saves what was chosen here, and the visitor goes back to Private.
+        await FillAsync(form, ["visibility=public"]);
+        await ChangeAsync(new { title = "Open", visibility = "public" });
+        await page.EvaluateAsync("dispatchEvent(new Event('online'))");
+        await Expect(page.Locator("h1")).ToHaveTextAsync("Open");
+        await FillAsync(form, ["visibility=private"]);
+        await SaveAsync(form);
+        Assert.Equal("Open, Typed, private", await StoredAsync());
+
+        // The visitor goes on typing while a save is under way.
+        await page.RouteAsync(
+            $"**/web{path}",
+            async route =>
+            {
+                await FillAsync(form, ["description=Later"]);
+                await route.ContinueAsync();
+            },
+            new() { Times = 1 }
+        );
+        await FillAsync(form, ["title=Sent"]);
+        await SaveAsync(form);
+        await Expect(page.Locator("h1")).ToHaveTextAsync("Sent");
+        await SaveAsync(form);
+        Assert.Equal("Sent, Later, private", await StoredAsync());
         Assert.Empty(visitor.Errors);
 
         async Task ChangeAsync(object change) =>
