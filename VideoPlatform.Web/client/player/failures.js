@@ -1,6 +1,6 @@
 import { canPlay } from './native.ts';
+import { keepPlace } from './place.ts';
 import { recovery } from './recovery.ts';
-import { canSeek } from './webkit.ts';
 
 /**
  * Says in words why nothing plays, with a way to try again. hls.js has repeated its requests before it gives up. After an outage the player
@@ -9,7 +9,8 @@ import { canSeek } from './webkit.ts';
  */
 export function failures(player, video) {
   const box = player.querySelector('.failure');
-  let isCutOff = false, hasAccess = true, goOnAt = 0, timer;
+  let isCutOff = false, hasAccess = true, timer;
+  const notePlace = keepPlace(video, player.dataset.live !== undefined);
 
   const doubtAccess = () => player.dispatchEvent(new Event('accessdoubted'));
   const say = why => {
@@ -20,7 +21,7 @@ export function failures(player, video) {
     if (why === 'gone') doubtAccess();
   };
   const reload = async (isWanted = !video.paused, source = undefined) => {
-    goOnAt = video.currentTime || goOnAt; // 0 if the last attempt has loaded nothing
+    notePlace();
     clearTimeout(timer);
     box.hidden = hasAccess = true;
     video.autoplay = false; // it would also start a video that the visitor has paused
@@ -42,10 +43,6 @@ export function failures(player, video) {
     }, 3000);
   };
 
-  video.addEventListener(canSeek, () => {
-    if (goOnAt) video.currentTime = goOnAt;
-    goOnAt = 0;
-  });
   video.addEventListener('waiting', () => isCutOff && say('lost'));
   video.addEventListener('hls', ({ detail: api }) => {
     api.on('hlsFragLoaded', () => {
@@ -67,7 +64,7 @@ export function failures(player, video) {
   player.addEventListener('accessended', () => {
     say('withdrawn');
     hasAccess = isCutOff = false;
-    goOnAt = video.currentTime || goOnAt;
+    notePlace();
     clearTimeout(timer);
     unload(video);
   });

@@ -10,7 +10,7 @@ export function quality(player, video, reload) {
   let afterReload = automatic;
   const onRequest = event => {
     const wanted = [...video.videoRenditions].findIndex(({ id }) => id === event.detail);
-    // A reload would lose the position in a broadcast.
+    // A paused broadcast's position may have left the playlist, so a reload could lose it.
     if (wanted === chosen || canSwitch(video) || player.dataset.live !== undefined) chosen = wanted;
     else {
       event.stopImmediatePropagation();
