@@ -87,5 +87,6 @@ function unload(video) {
   video.api?.detachMedia();
   for (const source of video.nativeEl.querySelectorAll('source')) source.remove(); // for AirPlay
   video.nativeEl.removeAttribute('src');
+  video.nativeEl.srcObject = null; // WebKit's, in a sandboxed frame
   video.nativeEl.load();
 }

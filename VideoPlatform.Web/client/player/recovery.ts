@@ -30,6 +30,14 @@ export function recovery(video: HTMLVideoElement & { api?: Hls }, giveUp: () => 
     if (!video.error) isPlaying = false;
   });
 
+  // After an error, the event does not say whether the viewer or the browser has paused.
+  const pause = video.pause.bind(video);
+  video.pause = () => {
+    isPlaying = false;
+    video.autoplay = false; // a reset would start it again
+    pause();
+  };
+
   video.addEventListener('error', recoverSoon);
   video.addEventListener('hls', event => {
     isFatal = false;

@@ -43,6 +43,28 @@ public sealed class DamagedSegmentTests(Platform platform)
     }
 
     [Fact]
+    public async Task A_pause_just_after_a_decoding_error_outlasts_the_recovery()
+    {
+        await using var visitor = await Visitor.OpenAsync(platform);
+        var video = visitor.Page.Locator("hls-video");
+        await PlayAsync(visitor, Damage.Slice, times: 1, PauseAfterErrorAsync);
+
+        await visitor.VideoAsync("window.after?.includes('canplay') && !video.error && !video.seeking && video.readyState > 2");
+        Assert.True(await video.EvaluateAsync<bool>("video => video.paused"), await video.EvaluateAsync<string>("() => `${after}`"));
+
+        Task PauseAfterErrorAsync() =>
+            video.EvaluateAsync(
+                """
+                video => video.addEventListener('error', () => {
+                  window.after = [];
+                  for (const type of ['play', 'emptied', 'canplay']) video.addEventListener(type, () => after.push(type));
+                  video.parentElement.dispatchEvent(new CustomEvent('mediapauserequest'));
+                }, { once: true })
+                """
+            );
+    }
+
+    [Fact]
     public async Task The_menu_says_Auto_if_the_player_gives_up_the_chosen_quality()
     {
         await using var visitor = await Visitor.OpenAsync(platform);

@@ -44,7 +44,7 @@ public sealed class EmbedTests(Platform platform)
     /// <summary>The page is fetched again with the link's secret, as it is for a new token.</summary>
     [Theory]
     [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
-    public async Task A_share_link_plays_a_private_video_in_a_sandbox(Engine engine)
+    public async Task A_share_link_plays_a_private_video_in_a_sandbox_until_it_is_revoked(Engine engine)
     {
         using var owner = await Account.NewAsync(platform);
         var video = await Lectures.UploadAsync(platform, owner);
@@ -57,6 +57,11 @@ public sealed class EmbedTests(Platform platform)
         );
         watcher.EnterFrame();
         await watcher.PlayAsync();
+
+        using var revoked = await owner.Http.DeleteAsync($"/api/v1/share-links/{link.GetProperty("id")}", Ct);
+        revoked.EnsureSuccessStatusCode();
+        await watcher.UntilAsync("isShown('[data-why=withdrawn]')", seconds: 70);
+        await watcher.UntilAsync("video.paused && !video.nativeEl.srcObject && !video.readyState && !video.buffered.length", seconds: 3);
     }
 
     [Theory]
