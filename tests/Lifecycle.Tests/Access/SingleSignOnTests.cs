@@ -130,11 +130,12 @@ public sealed class SingleSignOnTests(SharedStore shared, TokenIssuer provider) 
     {
         await using var first = await StartWebAsync(provider.Settings);
         await using var second = await StartWebAsync(provider.Settings);
+        const string Retry = "/sign-in?next=%2Fjobs";
         Assert.Equal(("/jobs", true), await FlowAsync(first, second, "{}"));
-        Assert.Equal(("/sign-in", false), await FlowAsync(first, second, "{}", keepsCookies: false));
-        Assert.Equal(("/sign-in", false), await FlowAsync(first, second, """{"nonce":"1.another"}"""));
-        Assert.Equal(("/sign-in", false), await FlowAsync(first, second, """{"iss":"accounts.google.com"}"""));
-        Assert.Equal(("/sign-in", false), await FlowAsync(first, second, $$"""{"email":"{{ApiHost.AdminEmail}}"}""")); // the API's refusal
+        Assert.Equal((Retry, false), await FlowAsync(first, second, "{}", keepsCookies: false));
+        Assert.Equal((Retry, false), await FlowAsync(first, second, """{"nonce":"1.another"}"""));
+        Assert.Equal((Retry, false), await FlowAsync(first, second, """{"iss":"accounts.google.com"}"""));
+        Assert.Equal((Retry, false), await FlowAsync(first, second, $$"""{"email":"{{ApiHost.AdminEmail}}"}""")); // the API's refusal
     }
 
     [Fact]
