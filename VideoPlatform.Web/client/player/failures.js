@@ -89,4 +89,5 @@ function unload(video) {
   video.nativeEl.removeAttribute('src');
   video.nativeEl.srcObject = null; // WebKit's, in a sandboxed frame
   video.nativeEl.load();
+  video.pause(); // WebKit can count as playing after the reset
 }
