@@ -111,7 +111,7 @@ public static class Sheet
         return hasHeadings || (!isText && (isEven || (hasText && !cells.Exists(cell => cell.Contains('<')))));
     }
 
-    /// <summary>Refuses a quoted cell that has swallowed the rows after it. It then has the end of one row and the start of another.</summary>
+    /// <summary>Refuses a quoted cell that has swallowed later rows. It then has the end of one row and the start of another.</summary>
     private static List<SheetRow> Checked(List<SheetRow> rows, char separator)
     {
         var width = rows.CountBy(row => row.Cells.Length).DefaultIfEmpty().MaxBy(each => each.Value).Key;
