@@ -37,6 +37,8 @@ export function recovery(video: HTMLVideoElement & { api?: Hls }, giveUp: () => 
     video.autoplay = false; // a reset would start it again
     pause();
   };
+  // Media Chrome ignores its buttons while the video has an error.
+  video.parentElement?.addEventListener('mediapauserequest', () => video.error && video.pause());
 
   video.addEventListener('error', recoverSoon);
   video.addEventListener('hls', event => {
