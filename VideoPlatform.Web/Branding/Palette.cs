@@ -21,7 +21,7 @@ internal static class Palette
     private static string Theme(string name, Rgb accent, Rgb background, Rgb opposite)
     {
         var soft = background.Mix(accent, 0.08);
-        var text = accent.ReadableOn(soft);
+        var text = accent.ReadableOn(soft).ReadableOn(background); // a pale accent makes soft the lighter of the two
         return $"--{name}-accent:{text};--{name}-accent-strong:{text.Mix(opposite, 0.2)};--{name}-accent-soft:{soft};";
     }
 }

@@ -34,7 +34,7 @@ public sealed class BrandingTests(Site site) : IClassFixture<Site>
         var random = RunOrder.NewRandom();
         for (var round = 0; round < 1000; round++)
         {
-            var colour = $"#{random.Next(1 << 24):x6}";
+            var colour = round == 0 ? "#f5feae" : $"#{random.Next(1 << 24):x6}";
             var shades = Palette
                 .StyleOf(colour)!
                 .TrimEnd(';')
