@@ -5,10 +5,12 @@ using Lifecycle.Contracts.Messaging;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Live;
 using Lifecycle.Store.Messaging;
+using Lifecycle.Store.Transitions;
 using Lifecycle.Store.Videos;
 using Lifecycle.Tests.Webhooks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
+using VideoPlatform.Data;
 using VideoPlatform.Management.Events;
 
 namespace Lifecycle.Tests;
@@ -83,6 +85,32 @@ public sealed class EventStreamTests(SharedStore shared) : IClassFixture<SharedS
                 Assert.Equivalent(events, heard, strict: true);
             }
         }
+    }
+
+    [Fact]
+    public async Task An_event_that_the_relay_publishes_again_is_heard_once()
+    {
+        var host = await shared.HostAsync();
+        await ListensAsync(host);
+        var owner = await TestAccount.RegisterAsync(host, Ct);
+        using var events = await EventReader.OpenAsync(owner.Http);
+        var video = await _store.UploadedAsync(owner.Id);
+        var job = await _store.ScalarAsync<Guid>("select id from jobs where video_id = $1", video);
+        await events.NextAsync(); // the video and its job
+        await events.NextAsync();
+        await using (var transaction = await _store.Database.BeginAsync(Ct))
+        {
+            var locked = await transaction.LockVideoAsync(video, Ct);
+            await transaction.MoveAsync((await transaction.LockJobAsync(job, Ct))!, locked!, JobTrigger.Paused, null, Ct);
+            const string Columns = "message_id, exchange, routing_key, type, body, owner_id";
+            await transaction.Connection.ExecuteAsync($"insert into outbox ({Columns}) select {Columns} from outbox", [], Ct);
+            await transaction.CommitAsync(Ct);
+        }
+
+        Assert.Equal($$"""job {"id":"{{job}}","status":"paused"}""", await events.NextAsync());
+        await _store.Get<JobStore>().MoveAsync(job, JobTrigger.Resumed, Ct);
+        Assert.Equal($$"""job {"id":"{{job}}","status":"queued"}""", await events.NextAsync());
+        owner.Http.Dispose();
     }
 
     [Fact]

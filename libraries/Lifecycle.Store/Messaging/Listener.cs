@@ -21,13 +21,19 @@ public interface IListener
 
 /// <summary>
 /// Receives messages on its own queue, which the broker deletes with the connection. There are no acknowledgements, because lost messages
-/// are found in the database.
+/// are found in the database. A message that a relay has published again is handled once.
 /// </summary>
 public abstract partial class Listener<T>(Broker broker, EventSubscription<T> subscription, TimeProvider time, ILogger logger)
     : BackgroundService,
         IListener
     where T : class
 {
+    /// <summary>Handlers tolerate a repetition that comes after this many ids were forgotten.</summary>
+    private const int MaxRemembered = 10_000;
+
+    /// <summary>Needs no lock, because the client delivers one message at a time.</summary>
+    private readonly HashSet<string> _handled = new(StringComparer.Ordinal);
+
     public bool IsListening { get; private set; }
 
     protected sealed override Task ExecuteAsync(CancellationToken stoppingToken) =>
@@ -49,7 +55,7 @@ public abstract partial class Listener<T>(Broker broker, EventSubscription<T> su
         AsyncEventingBasicConsumer consumer = new(channel);
         consumer.ReceivedAsync += async (_, delivery) =>
         {
-            if (Read(delivery) is { } message)
+            if (IsNew(delivery.BasicProperties.MessageId) && Read(delivery) is { } message)
             {
                 using var activity = ConsumerTrace.Start(delivery);
                 await HandleAsync(message, OwnerOf(delivery), ct);
@@ -67,6 +73,17 @@ public abstract partial class Listener<T>(Broker broker, EventSubscription<T> su
             IsListening = false;
             OnDisconnected();
         }
+    }
+
+    private bool IsNew(string? messageId)
+    {
+        if (_handled.Count >= MaxRemembered)
+        {
+            _handled.Clear();
+        }
+
+        // A stream that has the id of a deleted one repeats the ids of its events too.
+        return messageId is null || subscription.Exchange == Topology.StreamEvents || _handled.Add(messageId);
     }
 
     private static Guid? OwnerOf(BasicDeliverEventArgs delivery) =>
