@@ -1,5 +1,4 @@
 using Lifecycle.Store.Descriptions;
-using Lifecycle.Store.Imports;
 using Upload.Api.Uploads;
 using VideoPlatform.Management.Webhooks;
 

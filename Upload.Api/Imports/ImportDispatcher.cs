@@ -1,4 +1,3 @@
-using Lifecycle.Store.Imports;
 using Lifecycle.Store.Limiting;
 using Upload.Api.Uploads;
 

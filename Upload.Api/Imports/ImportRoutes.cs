@@ -1,4 +1,3 @@
-using Lifecycle.Store.Imports;
 using Upload.Api.Uploads;
 using VideoPlatform.Management.Requests;
 

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Storage;
-using Lifecycle.Store.Imports;
 using Lifecycle.Store.Objects;
 using Upload.Api.Uploads;
 using VideoPlatform.Management.Webhooks;

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Text;
-using Upload.Api.Uploads;
 
 namespace Upload.Api.Imports;
 

@@ -3,6 +3,7 @@ using System.Threading.Channels;
 using Lifecycle.Contracts.Messaging;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Messaging;
+using VideoPlatform.Management.Offers;
 
 namespace Upload.Api.Status;
 

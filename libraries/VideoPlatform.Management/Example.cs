@@ -1,3 +1,5 @@
+using VideoPlatform.Management.Webhooks;
+
 namespace VideoPlatform.Management;
 
 /// <summary>Ids that all examples share.</summary>

@@ -1,8 +1,6 @@
 using Lifecycle.Store.Edge;
 using Lifecycle.Store.Jobs;
-using Lifecycle.Store.Monitoring;
 using Lifecycle.Store.Playback;
-using Lifecycle.Store.Webhooks;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Analytics;
 using VideoPlatform.Management.AudioDescriptions;
@@ -25,6 +23,7 @@ using VideoPlatform.Management.Offers;
 using VideoPlatform.Management.Playback;
 using VideoPlatform.Management.Playlists;
 using VideoPlatform.Management.Sharing;
+using VideoPlatform.Management.Sso;
 using VideoPlatform.Management.Usage;
 using VideoPlatform.Management.Videos;
 using VideoPlatform.Management.Webhooks;
@@ -36,7 +35,7 @@ public static class ManagementApi
 {
     public static IServiceCollection AddManagement(this IServiceCollection services)
     {
-        services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddJobStore().AddWebhookStore().AddMonitoringStore();
+        services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddJobStore().AddMonitoringStore();
         services.AddCaptions();
         services.AddAudioDescriptions();
         services.AddGroups().AddOffers();
@@ -47,6 +46,7 @@ public static class ManagementApi
         services.AddBodies(AccountJson.Default, VideoJson.Default, PlaybackBodyJson.Default, JobBodyJson.Default, WebhookBodyJson.Default);
         return services
             .AddAccounts()
+            .AddSso()
             .AddLimits()
             .AddAccountEvents()
             .AddVideoDeletion()
@@ -70,7 +70,7 @@ public static class ManagementApi
 
     public static void MapManagement(this IEndpointRouteBuilder routes)
     {
-        routes.MapAccounts();
+        routes.MapAccounts(SsoRoutes.MapSso);
         routes.MapGroups();
         routes.MapOffers();
         routes.MapVideos();

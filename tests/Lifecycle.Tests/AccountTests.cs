@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using Lifecycle.Store.Accounts;
+using VideoPlatform.Management.Accounts;
 
 namespace Lifecycle.Tests;
 
@@ -111,7 +112,7 @@ public sealed class AccountTests(SharedStore shared) : IClassFixture<SharedStore
         await own.ProblemAsync(403, "forbidden");
 
         // The only two admins demote each other at the same time.
-        var users = host.Get<UserStore>();
+        var users = host.Get<UserRights>();
         await OnlyAdminIsAsync(first);
         for (var round = 0; round < 20; round++)
         {

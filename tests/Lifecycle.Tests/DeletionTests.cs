@@ -10,6 +10,7 @@ using Lifecycle.Store.Objects;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Videos;
 using Lifecycle.Tests.Webhooks;
+using VideoPlatform.Management.Accounts;
 
 namespace Lifecycle.Tests;
 

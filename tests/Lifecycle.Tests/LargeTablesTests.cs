@@ -5,7 +5,6 @@ using Lifecycle.Store.Chunks;
 using Lifecycle.Store.Database;
 using Lifecycle.Store.Edge;
 using Lifecycle.Store.Live;
-using Lifecycle.Store.Monitoring;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Uploads;
@@ -17,6 +16,8 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Npgsql;
 using VideoPlatform.Data;
+using VideoPlatform.Management.Monitoring;
+using VideoPlatform.Management.Videos;
 
 namespace Lifecycle.Tests;
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text;
+using VideoPlatform.Management.Accounts;
 
 namespace Lifecycle.Tests;
 
@@ -397,7 +398,7 @@ public sealed class UploadTokenTests(SharedStore shared) : TwoReplicaTests(share
         Assert.Equal(HttpStatusCode.Created, sent.StatusCode);
 
         var owner = await Store.ScalarAsync<Guid>("select owner_id from upload_sessions where id = $1", IdOf(path));
-        Assert.True(await First.Get<Lifecycle.Store.Accounts.UserStore>().CloseAsync(owner, Ct));
+        Assert.True(await First.Get<UserRights>().CloseAsync(owner, Ct));
         using var patched = await visitor.PatchAsync(path, 0, new byte[10]);
         await patched.ProblemAsync(401, "unauthorized");
         using var form = await FormAsync(Second, second, SessionClient.Random(10));

@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Lifecycle.Contracts.Webhooks;
 using Lifecycle.Store.Tasks;
-using Lifecycle.Store.Webhooks;
+using VideoPlatform.Management.Webhooks;
 
 namespace Lifecycle.Tests;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Lifecycle.Store.Descriptions;
-using Lifecycle.Store.Videos;
+using VideoPlatform.Management.Videos;
 
 namespace Lifecycle.Tests;
 

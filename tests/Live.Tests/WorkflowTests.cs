@@ -4,7 +4,7 @@ using Lifecycle.Contracts;
 using Lifecycle.Contracts.Live;
 using Lifecycle.Contracts.Webhooks;
 using Lifecycle.Store.Live;
-using Lifecycle.Store.Webhooks;
+using VideoPlatform.Management.Webhooks;
 
 namespace Live.Tests;
 

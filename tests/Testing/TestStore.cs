@@ -5,13 +5,12 @@ using Lifecycle.Store.Chunks;
 using Lifecycle.Store.Database;
 using Lifecycle.Store.Edge;
 using Lifecycle.Store.Messaging;
-using Lifecycle.Store.Monitoring;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Playback;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Uploads;
 using Lifecycle.Store.Videos;
-using Lifecycle.Store.Webhooks;
+using Lifecycle.Store.Workers;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -72,8 +71,9 @@ public sealed class TestStore : IAsyncDisposable
 
     public LifecycleDatabase Database => Get<LifecycleDatabase>();
 
+    /// <summary>Also creates the stores of the management API, which this project does not know.</summary>
     public T Get<T>()
-        where T : notnull => _services.GetRequiredService<T>();
+        where T : notnull => ActivatorUtilities.GetServiceOrCreateInstance<T>(_services);
 
     public static async Task<TestStore> CreateAsync(string postgres, string rabbitmq, string storage, CancellationToken ct)
     {
@@ -99,8 +99,7 @@ public sealed class TestStore : IAsyncDisposable
             .AddPlaybackStore()
             .AddTaskStore()
             .AddObjectCleanup()
-            .AddWebhookStore()
-            .AddMonitoringStore();
+            .AddWorkerStore();
         var services = builder.Services.BuildServiceProvider();
         await services.GetRequiredService<ObjectStore>().EnsureBucketAsync(ct);
         return new(services, settings);

@@ -12,7 +12,7 @@ public static class AccountStoreServices
 public sealed record SignInMethods(bool HasPassword, bool HasIdentity);
 
 /// <summary>Stores the accounts. All spellings of an email address name one account (ADR 78).</summary>
-public sealed partial class UserStore(LifecycleDatabase database)
+public sealed class UserStore(LifecycleDatabase database)
 {
     internal const string Columns = "id, email, role, api_key_version, tier, daily_quota, created_at, disabled_at is not null";
 

@@ -13,7 +13,7 @@ namespace Lifecycle.Store.Videos;
 public static class VideoStoreServices
 {
     public static IServiceCollection AddVideoStore(this IServiceCollection services) =>
-        services.AddLifecycleDatabase().AddStore<VideoStore>().AddStore<VideoLists>().AddStore<Reindexing>().AddVideoIndex();
+        services.AddLifecycleDatabase().AddStore<VideoStore>().AddVideoIndex();
 }
 
 /// <summary>A state change of a video, as shown to clients.</summary>

@@ -64,5 +64,4 @@ public sealed record SignInOptionsBody(
 [JsonSerializable(typeof(InvitationRequest))]
 [JsonSerializable(typeof(InvitationBody))]
 [JsonSerializable(typeof(InvitationsBody))]
-[JsonSerializable(typeof(SsoRequest))]
 internal sealed partial class AccountJson : JsonSerializerContext;

@@ -13,7 +13,8 @@ internal static class AccountRoutes
 {
     private const string CredentialsExample = """{"email":"user@example.com","password":"secure_password_123"}""";
 
-    public static void MapAccounts(this IEndpointRouteBuilder routes)
+    /// <param name="mapSso">Adds its routes to <c>/api/v1/auth</c>.</param>
+    public static void MapAccounts(this IEndpointRouteBuilder routes, Action<RouteGroupBuilder> mapSso)
     {
         routes = routes.Tagged("Accounts", "Accounts, logins and API keys. Admins can manage all accounts.");
         var auth = routes.MapGroup("/api/v1/auth").RequireAuthorization().AllowViewers();
@@ -83,7 +84,7 @@ internal static class AccountRoutes
             .Returns(204, "Its token is no longer valid.");
 
         auth.MapLinks();
-        auth.MapSso();
+        mapSso(auth);
         routes.MapInvitations();
         routes.MapApiKeys();
         routes.MapUsers();
@@ -262,6 +263,7 @@ internal static class AccountRoutes
         LoginIssuer issuer,
         HttpResponse response,
         UserStore users,
+        UserRights rights,
         PasswordCheck check,
         CancellationToken ct
     )
@@ -275,7 +277,7 @@ internal static class AccountRoutes
             ? await issuer.RefuseUnlessRecentAsync(caller, ct)
             : await check.RefuseAsync(user, request.Password, response, ct);
         return refusal is not null ? refusal
-            : await users.CloseAsync(user.Id, ct) ? TypedResults.NoContent()
+            : await rights.CloseAsync(user.Id, ct) ? TypedResults.NoContent()
             : Problems.Forbidden.ToResult("The last admin account cannot be closed. Give another account the admin role first.");
     }
 

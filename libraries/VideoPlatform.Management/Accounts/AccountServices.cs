@@ -2,7 +2,6 @@ using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Live;
 using Microsoft.AspNetCore.Identity;
 using VideoPlatform.Management.Limiting;
-using VideoPlatform.Management.Mail;
 
 namespace VideoPlatform.Management.Accounts;
 
@@ -10,13 +9,7 @@ internal static class AccountServices
 {
     public static IServiceCollection AddAccounts(this IServiceCollection services)
     {
-        services
-            .AddValidatedOptions<OidcOptions>(OidcOptions.Section)
-            .Validate<IOptions<AccountOptions>>(
-                (oidc, accounts) => oidc.IsEnabled || accounts.Value.PasswordLogin,
-                "Accounts:PasswordLogin=false needs Oidc:Authority. Otherwise no one could sign in."
-            );
-        services.AddSingleton<IdentityStore>().AddSingleton<IdTokenVerifier>().AddSingleton<LoginIssuer>().AddSingleton<SsoAdmission>();
+        services.AddSingleton<UserRights>().AddSingleton<LoginIssuer>();
         services.AddMail().AddSingleton<LinkStore>().AddSingleton<LinkRedemption>().AddSingleton<MailedLinks>();
         services.AddPeriodicService<LinkStore>("cleanup of links", TimeSpan.FromMinutes(10), (links, ct) => links.DeleteExpiredAsync(ct));
         services.AddStreamStore().AddSingleton<BarredStreams>();
@@ -43,6 +36,7 @@ internal static class AccountServices
 /// </summary>
 internal sealed partial class AdminAccount(
     UserStore users,
+    UserRights rights,
     IPasswordHasher<User> hasher,
     IOptions<AccountOptions> options,
     IHostEnvironment environment,
@@ -69,12 +63,12 @@ internal sealed partial class AdminAccount(
             {
                 if (
                     options.Value is { AdminEmail: { Length: > 0 } email, AdminPassword: { Length: > 0 } password }
-                    && await users.ClaimAdminAsync(email, hasher.HashPassword(null!, password), stoppingToken)
+                    && await rights.ClaimAdminAsync(email, hasher.HashPassword(null!, password), stoppingToken)
                 )
                 {
                     Log.Made(logger, email);
                 }
-                else if (!options.Value.IsOpenToAll && !await users.HasAdminAsync(stoppingToken))
+                else if (!options.Value.IsOpenToAll && !await rights.HasAdminAsync(stoppingToken))
                 {
                     Log.NoAdmin(logger);
                 }

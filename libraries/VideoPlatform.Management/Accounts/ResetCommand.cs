@@ -1,7 +1,5 @@
 using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Database;
-using Npgsql;
 
 namespace VideoPlatform.Management.Accounts;
 

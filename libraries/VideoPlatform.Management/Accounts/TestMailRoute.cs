@@ -1,5 +1,5 @@
 using Lifecycle.Contracts.Addresses;
-using Lifecycle.Store.Branding;
+using VideoPlatform.Management.Branding;
 using VideoPlatform.Management.Mail;
 using VideoPlatform.ServiceDefaults.Languages;
 

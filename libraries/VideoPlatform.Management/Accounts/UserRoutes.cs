@@ -145,6 +145,7 @@ internal static class UserRoutes
         Caller caller,
         UserChangeRequest request,
         UserStore users,
+        UserRights rights,
         Quotas quotas,
         RateLimits limits,
         BarredStreams streams,
@@ -182,7 +183,7 @@ internal static class UserRoutes
         }
 
         UserChange change = new(role, tier, request.DailyQuota.ValueKind != JsonValueKind.Undefined, quota, request.Disabled);
-        var outcome = await users.ChangeAsync(caller.UserId, id, change, ct);
+        var outcome = await rights.ChangeAsync(caller.UserId, id, change, ct);
         await streams.PassAsync(ct);
         return RefusalOf(outcome) ?? await ShowAsync(id, users, quotas, ct);
     }
@@ -190,13 +191,13 @@ internal static class UserRoutes
     private static async Task<IResult> DeleteAsync(
         string userId,
         Caller caller,
-        UserStore users,
+        UserRights rights,
         BarredStreams streams,
         CancellationToken ct
     )
     {
         var outcome = Guid.TryParseExact(userId, "D", out var id)
-            ? await users.DeleteAsync(caller.UserId, id, ct)
+            ? await rights.DeleteAsync(caller.UserId, id, ct)
             : UserChangeOutcome.Missing;
         await streams.PassAsync(ct);
         return RefusalOf(outcome) ?? Results.NoContent();

@@ -1,5 +1,3 @@
-using Lifecycle.Store.AudioDescriptions;
-
 namespace VideoPlatform.Management.AudioDescriptions;
 
 /// <param name="Pending">Whether it has yet to pass its checks. Until then, viewers get the earlier one of its language.</param>

@@ -1,6 +1,5 @@
 using Lifecycle.Contracts.Captions;
 using Lifecycle.Contracts.Media;
-using Lifecycle.Store.AudioDescriptions;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Management.Downloads;

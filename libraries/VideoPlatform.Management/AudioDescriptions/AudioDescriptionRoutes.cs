@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Captions;
-using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Objects;
 using VideoPlatform.Management.Downloads;
 using VideoPlatform.Management.Limiting;

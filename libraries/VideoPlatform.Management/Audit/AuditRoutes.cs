@@ -1,4 +1,3 @@
-using Lifecycle.Store.Audit;
 using Lifecycle.Store.Moderation;
 using VideoPlatform.Management.Videos;
 

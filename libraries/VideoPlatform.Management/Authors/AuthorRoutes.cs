@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
 using Lifecycle.Contracts.Videos;
-using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Courses;
-using Lifecycle.Store.Playlists;
+using VideoPlatform.Management.Courses;
 using VideoPlatform.Management.Playlists;
 using VideoPlatform.Management.Requests;
 using VideoPlatform.Management.Videos;

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Lifecycle.Contracts.Branding;
-using Lifecycle.Store.Branding;
 using VideoPlatform.Management.Editing;
 using VideoPlatform.Management.Limiting;
 

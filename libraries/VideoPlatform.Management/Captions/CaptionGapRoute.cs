@@ -1,5 +1,4 @@
 using System.Globalization;
-using Lifecycle.Store.Captions;
 using Lifecycle.Store.Moderation;
 using VideoPlatform.Management.Requests;
 

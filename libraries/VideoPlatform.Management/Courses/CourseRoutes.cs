@@ -1,5 +1,4 @@
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Courses;
 using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Courses;

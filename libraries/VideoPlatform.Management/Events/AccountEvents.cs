@@ -4,7 +4,7 @@ using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Messaging;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Messaging;
-using VideoPlatform.Management.Videos;
+using VideoPlatform.Management.Offers;
 
 namespace VideoPlatform.Management.Events;
 

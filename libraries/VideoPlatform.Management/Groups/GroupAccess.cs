@@ -1,4 +1,3 @@
-using Lifecycle.Store.Groups;
 using VideoPlatform.Management.Offers;
 
 namespace VideoPlatform.Management.Groups;

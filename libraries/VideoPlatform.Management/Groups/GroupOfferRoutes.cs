@@ -1,4 +1,3 @@
-using Lifecycle.Store.Offers;
 using VideoPlatform.Management.Offers;
 
 namespace VideoPlatform.Management.Groups;

@@ -1,8 +1,6 @@
 using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Groups;
 using Lifecycle.Store.Limiting;
-using Lifecycle.Store.Offers;
 using VideoPlatform.Management.Offers;
 
 namespace VideoPlatform.Management.Groups;

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Groups;
 using static VideoPlatform.Management.Groups.GroupAccess;
 
 namespace VideoPlatform.Management.Groups;

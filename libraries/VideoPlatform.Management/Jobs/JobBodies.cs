@@ -1,7 +1,6 @@
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Tasks;
 using Lifecycle.Store.Jobs;
-using Lifecycle.Store.Tasks;
 using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Jobs;

@@ -1,7 +1,5 @@
 using Lifecycle.Store.Live;
-using Lifecycle.Store.Lti;
 using Lifecycle.Store.Playback;
-using Lifecycle.Store.Playlists;
 using VideoPlatform.Management.Playlists;
 using VideoPlatform.Management.Sharing;
 using VideoPlatform.Management.Videos;

@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Lti;
 
 namespace VideoPlatform.Management.Lti;
 

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Lti;
 using VideoPlatform.Management.Lti.Protocol;
 
 namespace VideoPlatform.Management.Lti;

@@ -1,7 +1,7 @@
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Branding;
 using Lifecycle.Store.Limiting;
-using Lifecycle.Store.Lti;
+using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Branding;
 using VideoPlatform.Management.Mail;
 using VideoPlatform.ServiceDefaults.Languages;
 

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Lti;
 using VideoPlatform.Management.Lti.Protocol;
 using VideoPlatform.Management.Requests;
 using VideoPlatform.Management.Sharing;

@@ -1,5 +1,4 @@
-using Lifecycle.Store.Lti;
-using Lifecycle.Store.Moderation;
+using VideoPlatform.Management.Moderation;
 
 namespace VideoPlatform.Management.Lti;
 

@@ -1,5 +1,4 @@
-using Lifecycle.Store.Lti;
-using Lifecycle.Store.Sharing;
+using VideoPlatform.Management.Sharing;
 
 namespace VideoPlatform.Management.Lti;
 

@@ -1,6 +1,5 @@
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Lti;
 using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Lti;

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Jobs;
-using Lifecycle.Store.Monitoring;
 
 namespace VideoPlatform.Management.Monitoring;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using Lifecycle.Contracts.Jobs;
-using Lifecycle.Store.Monitoring;
 
 namespace VideoPlatform.Management.Monitoring;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using Lifecycle.Store.Monitoring;
 
 namespace VideoPlatform.Management.Monitoring;
 

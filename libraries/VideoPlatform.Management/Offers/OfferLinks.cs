@@ -1,4 +1,3 @@
-using Lifecycle.Store.Offers;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Mail;
 

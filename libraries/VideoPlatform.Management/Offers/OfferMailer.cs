@@ -1,8 +1,9 @@
 using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Branding;
 using Lifecycle.Store.Limiting;
-using Lifecycle.Store.Offers;
+using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Branding;
+using VideoPlatform.Management.Languages;
 using VideoPlatform.Management.Mail;
 using VideoPlatform.ServiceDefaults.Languages;
 

@@ -1,5 +1,4 @@
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Offers;
 using Microsoft.AspNetCore.Identity;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Limiting;

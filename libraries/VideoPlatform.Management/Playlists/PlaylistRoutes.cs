@@ -15,7 +15,10 @@ internal static class PlaylistRoutes
     private static readonly string _idsRule = $"video_ids must be a list of up to {VideoPlaylist.MaxVideos} different ids of videos.";
 
     public static IServiceCollection AddPlaylists(this IServiceCollection services) =>
-        services.AddSingleton<PlaylistStore>().AddBodies(PlaylistJson.Default);
+        services
+            .AddSingleton<PlaylistStore>()
+            .AddSingleton<PlaylistFinder>(provider => provider.GetRequiredService<PlaylistStore>().FindAsync)
+            .AddBodies(PlaylistJson.Default);
 
     public static void MapPlaylists(this IEndpointRouteBuilder routes)
     {

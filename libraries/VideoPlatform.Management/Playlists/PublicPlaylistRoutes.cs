@@ -1,7 +1,5 @@
 using Lifecycle.Contracts.Videos;
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Playback;
-using Lifecycle.Store.Playlists;
 using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Playlists;

@@ -1,6 +1,5 @@
 using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Limiting;
-using Lifecycle.Store.Sharing;
 
 namespace VideoPlatform.Management.Sharing;
 

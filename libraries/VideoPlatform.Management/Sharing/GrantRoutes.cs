@@ -1,5 +1,3 @@
-using Lifecycle.Store.Sharing;
-
 namespace VideoPlatform.Management.Sharing;
 
 /// <summary><c>…/access</c> of videos, playlists and channels. The gateway sends a channel's here, and not to Live.Api.</summary>

@@ -1,6 +1,4 @@
 using Lifecycle.Contracts.Addresses;
-using Lifecycle.Store.Offers;
-using Lifecycle.Store.Sharing;
 using VideoPlatform.Management.Offers;
 using VideoPlatform.Management.Videos;
 

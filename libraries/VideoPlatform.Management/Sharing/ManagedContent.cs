@@ -1,6 +1,5 @@
 using System.Reflection;
 using Lifecycle.Store.Live;
-using Lifecycle.Store.Sharing;
 using Microsoft.AspNetCore.Http.Metadata;
 using VideoPlatform.Management.Playlists;
 

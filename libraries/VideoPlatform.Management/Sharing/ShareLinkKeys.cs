@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Lifecycle.Store.Sharing;
 using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Sharing;

@@ -1,6 +1,5 @@
 using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Live;
-using Lifecycle.Store.Sharing;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Management.Playlists;

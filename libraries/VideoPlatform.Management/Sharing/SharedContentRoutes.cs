@@ -2,8 +2,6 @@ using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Live;
 using Lifecycle.Store.Playback;
-using Lifecycle.Store.Playlists;
-using Lifecycle.Store.Sharing;
 using Microsoft.AspNetCore.Identity;
 using VideoPlatform.Management.Playlists;
 using VideoPlatform.Management.Videos;

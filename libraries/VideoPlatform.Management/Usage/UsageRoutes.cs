@@ -1,5 +1,4 @@
 using Lifecycle.Store.Moderation;
-using Lifecycle.Store.Usage;
 using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Usage;

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Transcripts;
 using Microsoft.AspNetCore.Mvc;
 
 namespace VideoPlatform.Management.Videos;

@@ -1,5 +1,4 @@
 using Lifecycle.Store.Descriptions;
-using Lifecycle.Store.Transcripts;
 
 namespace VideoPlatform.Management.Videos;
 

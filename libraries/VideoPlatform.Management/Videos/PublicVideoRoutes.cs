@@ -1,7 +1,6 @@
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Transcripts;
 using VideoPlatform.Management.Chapters;
 
 namespace VideoPlatform.Management.Videos;

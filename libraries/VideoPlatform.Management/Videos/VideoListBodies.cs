@@ -2,7 +2,6 @@ using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Analytics;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Moderation;
-using Lifecycle.Store.Transcripts;
 
 namespace VideoPlatform.Management.Videos;
 

@@ -1,9 +1,7 @@
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Videos;
-using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Edge;
 using Lifecycle.Store.Moderation;
-using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Videos;
 
@@ -15,6 +13,7 @@ internal static class VideoRoutes
     public static IServiceCollection AddVideos(this IServiceCollection services)
     {
         services.AddSingleton<PlaybackSigner>().AddSingleton<ListTokens>().AddSingleton<WatchableVideos>().AddSingleton<AccountNames>();
+        services.AddSingleton<VideoLists>().AddSingleton<Reindexing>();
         return services.AddPeriodicService<Reindexing>("index of older videos", _fillEvery, (index, ct) => index.FillAsync(ct));
     }
 

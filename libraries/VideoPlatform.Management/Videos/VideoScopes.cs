@@ -15,8 +15,11 @@ internal sealed record ScopedVideos(
     IReadOnlyDictionary<Guid, GrantRole?> Roles
 );
 
+/// <summary>Finds a playlist, without this folder using the one that uses it.</summary>
+internal delegate Task<VideoPlaylist?> PlaylistFinder(Guid id, CancellationToken ct);
+
 /// <summary>Finds the videos of each scope: the caller's own, those that grants open, and those that everyone finds.</summary>
-internal sealed record VideoScopes(Caller Caller, VideoLists Videos, GrantedRoles Grants, PlaylistStore Playlists)
+internal sealed record VideoScopes(Caller Caller, VideoLists Videos, GrantedRoles Grants, PlaylistFinder FindPlaylist)
 {
     private Principal Principal => Caller.PrincipalOf(Caller);
 
@@ -48,7 +51,7 @@ internal sealed record VideoScopes(Caller Caller, VideoLists Videos, GrantedRole
 
     private async Task<VideoFilter?> InPlaylistAsync(VideoFilter filter, string playlistId, CancellationToken ct) =>
         Guid.TryParseExact(playlistId, "D", out var id)
-        && await Playlists.FindAsync(id, ct) is { } playlist
+        && await FindPlaylist(id, ct) is { } playlist
         && (await Grants.ForPlaylistAsync(Principal, playlist.Resource, ct)).May(AccessAction.Watch, playlist.Resource)
             ? filter with
             {

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Webhooks;
-using Lifecycle.Store.Webhooks;
 using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Webhooks;

@@ -1,6 +1,4 @@
 using Lifecycle.Contracts.Webhooks;
-using Lifecycle.Store.Database;
-using Lifecycle.Store.Webhooks;
 
 namespace VideoPlatform.Management.Webhooks;
 

@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using Lifecycle.Store.Webhooks;
 
 namespace VideoPlatform.Management.Webhooks;
 

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Webhooks;
-using Lifecycle.Store.Webhooks;
 
 namespace VideoPlatform.Management.Webhooks;
 

@@ -1,5 +1,3 @@
-using Lifecycle.Store.Webhooks;
-
 namespace VideoPlatform.Management.Webhooks;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Lifecycle.Store.Webhooks;
-
 namespace VideoPlatform.Management.Webhooks;
 
 internal static class WebhookServices
@@ -7,6 +5,7 @@ internal static class WebhookServices
     public static IServiceCollection AddWebhooks(this IServiceCollection services)
     {
         services.AddValidatedOptions<WebhookOptions>(WebhookOptions.Section);
+        services.AddSingleton<WebhookStore>().AddSingleton<DeliveryLog>().AddSingleton<DeliveryQueue>().AddSingleton<ProgressReports>();
         return services
             .AddSingleton<WebhookSecrets>()
             .AddWebhookTargets()

@@ -1,11 +1,11 @@
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Tasks;
 using Lifecycle.Store.Analytics;
-using Lifecycle.Store.Monitoring;
 using Lifecycle.Store.Optimizing;
 using Lifecycle.Store.Tasks;
-using Lifecycle.Store.Usage;
 using Lifecycle.Store.Versions;
+using VideoPlatform.Management.Monitoring;
+using VideoPlatform.Management.Usage;
 
 namespace Backup.Tests.Editing;
 

@@ -1,10 +1,10 @@
 using System.IO.Pipelines;
-using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Limiting;
-using Lifecycle.Store.Moderation;
 using Lifecycle.Store.Versions;
 using Lifecycle.Store.Videos;
 using Testing.Media;
+using VideoPlatform.Management.AudioDescriptions;
+using VideoPlatform.Management.Moderation;
 using static Backup.Tests.Editing.DescribedVideo;
 
 namespace Backup.Tests.Editing;

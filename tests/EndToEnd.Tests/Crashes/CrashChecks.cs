@@ -3,8 +3,8 @@ using System.Text.Json;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
-using Lifecycle.Store.Usage;
 using Lifecycle.Store.Videos;
+using VideoPlatform.Management.Usage;
 
 namespace EndToEnd.Tests.Crashes;
 

@@ -1,5 +1,6 @@
-using Lifecycle.Store.Accounts;
 using Microsoft.Extensions.Logging;
+using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Mail;
 using static Lifecycle.Tests.Access.AccessSteps;
 
 namespace Lifecycle.Tests.Access;

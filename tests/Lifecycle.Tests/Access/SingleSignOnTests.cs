@@ -1,6 +1,7 @@
 using System.Web;
 using Lifecycle.Store.Accounts;
 using Microsoft.AspNetCore.Builder;
+using VideoPlatform.Management.Accounts;
 using static Lifecycle.Tests.Access.AccessSteps;
 
 namespace Lifecycle.Tests.Access;

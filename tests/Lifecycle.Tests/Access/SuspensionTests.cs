@@ -1,4 +1,6 @@
 using Lifecycle.Store.Accounts;
+using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Sso;
 
 namespace Lifecycle.Tests.Access;
 
@@ -96,7 +98,7 @@ public sealed class SuspensionTests(AllApis apis) : IClassFixture<AllApis>
     [Fact]
     public async Task However_two_admins_remove_each_other_at_the_same_time_one_remains()
     {
-        var (users, (first, token)) = (Host.Get<UserStore>(), await Host.AdminAsync(Ct));
+        var (users, (first, token)) = (Host.Get<UserRights>(), await Host.AdminAsync(Ct));
         using var admin = Host.Client(token);
         await admin.ExpectAsync($"PATCH users/{first}", new { disabled = true }, "403 forbidden");
         await admin.ExpectAsync($"DELETE users/{first}", null, "403 forbidden");
@@ -118,6 +120,6 @@ public sealed class SuspensionTests(AllApis apis) : IClassFixture<AllApis>
 
         await apis.Store.ExecuteAsync("update users set role = 'admin' where id = $1", first);
 
-        async Task<User> NewAdminAsync() => (await users.CreateAsync(AccessSteps.NewEmail(), "", Role.Admin, Ct))!;
+        async Task<User> NewAdminAsync() => (await Host.Get<UserStore>().CreateAsync(AccessSteps.NewEmail(), "", Role.Admin, Ct))!;
     }
 }

@@ -1,5 +1,5 @@
-using Lifecycle.Store.Videos;
 using Lifecycle.Tests.Access;
+using VideoPlatform.Management.Videos;
 
 namespace Lifecycle.Tests.Captions;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Lifecycle.Store.Moderation;
 using Lifecycle.Tests.Access;
+using VideoPlatform.Management.Moderation;
 
 namespace Lifecycle.Tests.Captions;
 

@@ -1,10 +1,9 @@
 using System.Text;
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Store.Tasks;
-using Lifecycle.Store.Usage;
 using Lifecycle.Store.Videos;
 using Lifecycle.Tests.Access;
-using Testing.Media;
+using VideoPlatform.Management.Usage;
 
 namespace Lifecycle.Tests.Captions;
 

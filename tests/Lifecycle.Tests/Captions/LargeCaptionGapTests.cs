@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Lifecycle.Store.Captions;
 using Lifecycle.Tests.Access;
+using VideoPlatform.Management.Captions;
 
 namespace Lifecycle.Tests.Captions;
 

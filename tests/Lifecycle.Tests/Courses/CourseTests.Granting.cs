@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Sharing;
 using Lifecycle.Tests.Access;
 using VideoPlatform.Client;
+using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Sharing;
 
 namespace Lifecycle.Tests.Courses;
 

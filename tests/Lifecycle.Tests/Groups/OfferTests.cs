@@ -1,6 +1,6 @@
 using Lifecycle.Store.Database;
-using Lifecycle.Store.Offers;
 using Lifecycle.Tests.Access;
+using VideoPlatform.Management.Offers;
 using static Lifecycle.Tests.Access.AccessSteps;
 
 namespace Lifecycle.Tests.Groups;

@@ -1,10 +1,10 @@
 using Lifecycle.Contracts;
 using Lifecycle.Contracts.Storage;
-using Lifecycle.Store.Imports;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Uploads;
 using Lifecycle.Tests.Access;
 using Lifecycle.Tests.Webhooks;
+using Upload.Api.Imports;
 
 namespace Lifecycle.Tests.Imports;
 

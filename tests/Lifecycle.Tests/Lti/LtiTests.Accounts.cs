@@ -1,6 +1,6 @@
-using Lifecycle.Store.Accounts;
 using Lifecycle.Tests.Access;
 using Testing.Lti;
+using VideoPlatform.Management.Accounts;
 
 namespace Lifecycle.Tests.Lti;
 

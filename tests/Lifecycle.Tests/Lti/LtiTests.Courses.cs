@@ -1,6 +1,6 @@
-using Lifecycle.Store.Lti;
 using Lifecycle.Tests.Access;
 using Testing.Lti;
+using VideoPlatform.Management.Lti;
 
 namespace Lifecycle.Tests.Lti;
 

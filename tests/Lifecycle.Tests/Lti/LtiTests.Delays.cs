@@ -1,7 +1,7 @@
-using Lifecycle.Store.Lti;
 using Lifecycle.Tests.Access;
 using Microsoft.Extensions.DependencyInjection;
 using Testing.Lti;
+using VideoPlatform.Management.Lti;
 
 namespace Lifecycle.Tests.Lti;
 

@@ -1,6 +1,6 @@
-using Lifecycle.Store.Lti;
-using Lifecycle.Store.Sharing;
 using Lifecycle.Tests.Access;
+using VideoPlatform.Management.Lti;
+using VideoPlatform.Management.Sharing;
 
 namespace Lifecycle.Tests.Lti;
 

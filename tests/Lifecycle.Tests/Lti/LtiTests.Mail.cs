@@ -1,4 +1,3 @@
-using Lifecycle.Store.Lti;
 using Lifecycle.Tests.Access;
 using VideoPlatform.Management.Lti;
 

@@ -1,4 +1,4 @@
-using Lifecycle.Store.Audit;
+using VideoPlatform.Management.Audit;
 
 namespace Lifecycle.Tests.Moderation;
 

@@ -1,5 +1,5 @@
-using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Moderation;
+using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Moderation;
 
 namespace Lifecycle.Tests.Moderation;
 

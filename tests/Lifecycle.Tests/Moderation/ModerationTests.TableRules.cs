@@ -1,8 +1,8 @@
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Videos;
 using Lifecycle.Tests.Schemas;
 using Lifecycle.Tests.Webhooks;
+using VideoPlatform.Management.Accounts;
 
 namespace Lifecycle.Tests.Moderation;
 

@@ -1,5 +1,5 @@
-using Lifecycle.Store.Moderation;
 using Npgsql;
+using VideoPlatform.Management.Moderation;
 
 namespace Lifecycle.Tests.Moderation;
 

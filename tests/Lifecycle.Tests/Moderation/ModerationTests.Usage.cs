@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
-using Lifecycle.Store.Usage;
 using Lifecycle.Store.Videos;
 using Lifecycle.Tests.Webhooks;
 using Microsoft.Extensions.Logging.Abstractions;
+using VideoPlatform.Management.Usage;
 using VideoPlatform.Migrations;
 
 namespace Lifecycle.Tests.Moderation;

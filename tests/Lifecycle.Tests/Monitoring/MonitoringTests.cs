@@ -2,7 +2,6 @@ using System.Diagnostics.Metrics;
 using System.Net;
 using System.Text.Json;
 using Lifecycle.Contracts.Jobs;
-using Lifecycle.Store.Monitoring;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Workers;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Lifecycle.Store.Monitoring;
+using VideoPlatform.Management.Monitoring;
 
 namespace Lifecycle.Tests.Monitoring;
 

@@ -1,8 +1,7 @@
 using System.Buffers.Text;
 using Lifecycle.Contracts.Texts;
-using Lifecycle.Store.Descriptions;
-using Lifecycle.Store.Videos;
 using Lifecycle.Tests.Webhooks;
+using VideoPlatform.Management.Videos;
 
 namespace Lifecycle.Tests.Requests;
 

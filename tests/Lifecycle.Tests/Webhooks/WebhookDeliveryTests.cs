@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
-using Lifecycle.Store.Webhooks;
 using Microsoft.Extensions.Logging;
 using VideoPlatform.Management.Webhooks;
 

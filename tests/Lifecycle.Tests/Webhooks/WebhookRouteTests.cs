@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Lifecycle.Contracts.Webhooks;
-using Lifecycle.Store.Webhooks;
+using VideoPlatform.Management.Webhooks;
 using VideoPlatform.ServiceDefaults;
 
 namespace Lifecycle.Tests.Webhooks;

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Webhooks;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using VideoPlatform.Accounts;

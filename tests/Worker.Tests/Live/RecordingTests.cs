@@ -3,8 +3,9 @@ using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Objects;
-using Lifecycle.Store.Transcripts;
 using Processing.Worker.Live;
+using VideoPlatform.Management.Captions;
+using VideoPlatform.Management.Videos;
 using VideoPlatform.Media.Live;
 
 namespace Worker.Tests.Live;

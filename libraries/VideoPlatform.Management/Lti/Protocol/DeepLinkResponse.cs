@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Lifecycle.Store.Lti;
 using static VideoPlatform.Management.Lti.Protocol.LtiNames;
 
 namespace VideoPlatform.Management.Lti.Protocol;

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
-using Lifecycle.Store.Branding;
-using Lifecycle.Store.Lti;
+using VideoPlatform.Management.Branding;
 using static VideoPlatform.Management.Lti.Protocol.LtiException;
 using static VideoPlatform.Management.Lti.Protocol.LtiNames;
 using static VideoPlatform.Management.Lti.Protocol.LtiValues;

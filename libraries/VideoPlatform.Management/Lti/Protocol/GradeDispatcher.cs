@@ -1,5 +1,3 @@
-using Lifecycle.Store.Lti;
-
 namespace VideoPlatform.Management.Lti.Protocol;
 
 /// <summary>Sends the scores that are due to the platforms' gradebooks.</summary>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Lifecycle.Store.Lti;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace VideoPlatform.Management.Lti.Protocol;

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Lti;
 using static VideoPlatform.Management.Lti.Protocol.LtiException;
 using static VideoPlatform.Management.Lti.Protocol.LtiNames;
 using static VideoPlatform.Management.Lti.Protocol.LtiValues;

@@ -1,8 +1,7 @@
 using System.Buffers.Text;
-using Lifecycle.Store.Accounts;
-using Lifecycle.Store.Lti;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
+using VideoPlatform.Management.Sso;
 using static VideoPlatform.Management.Lti.Protocol.LtiException;
 
 namespace VideoPlatform.Management.Lti.Protocol;

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Lti;
 using Microsoft.IdentityModel.Tokens;
 
 namespace VideoPlatform.Management.Lti.Protocol;

@@ -1,0 +1,136 @@
+using Lifecycle.Store.Accounts;
+
+namespace VideoPlatform.Management.Accounts;
+
+/// <summary>An account whose rights can be reduced in the current transaction. No admin can lose the role meanwhile.</summary>
+internal sealed class LockedAccount(LifecycleTransaction transaction, User user, List<Guid> admins)
+{
+    public User User => user;
+
+    public bool IsLastAdmin => user is { Role: Role.Admin, IsSuspended: false } && admins.TrueForAll(admin => admin == user.Id);
+
+    /// <summary>Locks upload tokens first, as uploads do, and admins in the order of their ids. Both prevent deadlocks.</summary>
+    /// <returns>Null if there is no such account.</returns>
+    public static async Task<LockedAccount?> LockAsync(LifecycleTransaction transaction, Guid id, CancellationToken ct)
+    {
+        await transaction.Connection.ExecuteAsync("select from upload_tokens where owner_id = $1 order by id for update", [id], ct);
+        var admins = await transaction.Connection.ListAsync(
+            "select id from users where role = 'admin' and disabled_at is null order by id for no key update",
+            [],
+            row => row.GetGuid(0),
+            ct
+        );
+        return await UserStore.LockAsync(transaction, id, ct) is { } user ? new(transaction, user, admins) : null;
+    }
+
+    /// <summary>If two admins remove each other, the second is no longer an admin when it gets the locks.</summary>
+    public bool IsAnotherAdmin(Guid callerId) => callerId != user.Id && admins.Contains(callerId);
+
+    public async Task SetRoleAsync(Role role, CancellationToken ct)
+    {
+        await LockGroupsAsync(ct);
+
+        // A former admin could regain the role with a link.
+        await transaction.Connection.ExecuteAsync(
+            """
+            with withdrawn as (delete from account_links where created_by = $1 and $2 <> 'admin'),
+                retracted as (delete from offers where created_by = $1 and $2 <> 'admin' and $3)
+            update users set role = $2 where id = $1
+            """,
+            [user.Id, role.Name(), user.Role == Role.Admin],
+            ct
+        );
+        if (role == Role.Viewer)
+        {
+            await EndUploadsAsync(ct);
+        }
+    }
+
+    /// <summary>Ends every credential for good. Only the password and the identity remain, for a reinstatement.</summary>
+    public async Task SuspendAsync(CancellationToken ct)
+    {
+        await LockGroupsAsync(ct);
+        await ExecuteAsync(
+            """
+            with ended as (delete from logins where user_id = $1),
+            revoked as (delete from api_keys where user_id = $1),
+            rekeyed as (update channels set key_salt = default where owner_id = $1),
+            unsigned as (delete from signing_keys where owner_id = $1),
+            retracted as (delete from offers where created_by = $1),
+            relinked as (
+                update offers set salt = default
+                where created_by <> $1 and group_id in (select group_id from group_members where user_id = $1 and role = 'manager')),
+            withdrawn as (delete from account_links where $1 in (user_id, created_by))
+            update users set disabled_at = now(), api_key_version = api_key_version + 1 where id = $1
+            """,
+            ct
+        );
+        await EndUploadsAsync(ct);
+        await ExecuteAsync(
+            "update webhooks set is_active = false, disabled_reason = 'The account was suspended.' where owner_id = $1 and is_active",
+            ct
+        );
+    }
+
+    public Task ReinstateAsync(CancellationToken ct) => ExecuteAsync("update users set disabled_at = null where id = $1", ct);
+
+    /// <summary>Removes everything by which the account's holder has access.</summary>
+    public async Task EvictAsync(CancellationToken ct)
+    {
+        await SuspendAsync(ct);
+        await ExecuteAsync(
+            """
+            with silenced as (delete from webhooks where owner_id = $1), disconnected as (delete from identities where user_id = $1),
+                unlaunched as (delete from lti_identities where user_id = $1),
+                unrelayed as (
+                    delete from restream_targets where stream_id = any(array(select id from streams where owner_id = $1))
+                        or channel_id = any(array(select id from channels where owner_id = $1))
+                )
+            update users set password_hash = '' where id = $1
+            """,
+            ct
+        );
+    }
+
+    public async Task CloseAsync(CancellationToken ct)
+    {
+        await transaction.AuditAsync("user.delete", user.Id, [("email", user.Email)], ct);
+        await EvictAsync(ct);
+        await ExecuteAsync(AddressSql.WithdrawTwinOffers, ct);
+        await transaction.Connection.ExecuteAsync(
+            $"""
+            with ungrouped as (delete from group_members where user_id = $1), revoked as (delete from grants where user_id = $1),
+                withdrawn as (delete from offers o where {AddressSql.Same("o.email", "$2")}
+                    and lower($2) = (select verified_email from users where id = $1))
+            update users set closed_at = now(), role = 'user', email = id || '@closed.invalid', verified_email = null where id = $1
+            """,
+            [user.Id, user.Email],
+            ct
+        );
+    }
+
+    /// <summary>The new fencing token refuses clients that are still sending. Upload cleanup then removes what they have sent.</summary>
+    private Task<int> EndUploadsAsync(CancellationToken ct) =>
+        ExecuteAsync(
+            """
+            with unissued as (delete from upload_tokens where owner_id = $1)
+            update videos set upload_token = nextval('lease_tokens'), upload_lease = now()
+            where owner_id = $1 and state = 'UPLOADING' and upload_lease > now()
+            """,
+            ct
+        );
+
+    private Task<int> ExecuteAsync(string sql, CancellationToken ct) => transaction.Connection.ExecuteAsync(sql, [user.Id], ct);
+
+    /// <summary>A manager's list locks a group's offers in its own order, so the group is locked before them.</summary>
+    private async Task LockGroupsAsync(CancellationToken ct) =>
+        await ExecuteAsync(
+            """
+            select from groups where id in (
+                select group_id from offers where created_by = $1
+                union select group_id from group_members where user_id = $1 and role = 'manager')
+            order by id for no key update
+            """,
+            ct
+        );
+}

@@ -1,0 +1,73 @@
+using Lifecycle.Contracts.Jobs;
+using Lifecycle.Contracts.Media;
+using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.AudioDescriptions;
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Objects;
+using Lifecycle.Store.Transitions;
+
+namespace VideoPlatform.Management.AudioDescriptions;
+
+/// <param name="IsPending">Whether it has yet to pass its checks.</param>
+/// <param name="Status">ready, processing, failed or too_short, for the served version.</param>
+/// <param name="Progress">0 to 1.</param>
+public sealed record AudioDescription(
+    string Language,
+    bool IsPending,
+    string Status,
+    double Progress,
+    string? Failure,
+    string? FileName,
+    ReferencedObject File,
+    SourceRange Range,
+    DateTimeOffset CreatedAt
+);
+
+/// <summary>Lists and removes the uploaded audio descriptions of a video's served file.</summary>
+public sealed class AudioDescriptionStore(LifecycleDatabase database)
+{
+    /// <returns>By language. A pending one follows the one that it is to replace.</returns>
+    public async Task<IReadOnlyList<AudioDescription>> ListAsync(Guid videoId, CancellationToken ct) =>
+        await database.Source.ListAsync(
+            $"""
+            select d.language, d.state = 'pending',
+                case when {DescribedTracks.ExistsSql} then 'ready' when j.state = any($2) then 'processing'
+                    when d.state = 'accepted' and not {DescribedTracks.CoversSql} then 'too_short' else 'failed' end,
+                coalesce({JobProgress.Sql}, 0), case when j.state = 'failed' then j.failure_reason end,
+                d.file_name, d.object_key, d.bytes, encode(d.sha256, 'hex'), d.range_start, d.range_end, d.created_at
+            from {DescribedTracks.OfServedSql} left join jobs j on j.id = d.job_id
+            where v.id = $1 and d.state <> 'receiving' order by 1, 2
+            """,
+            [videoId, JobLifecycle.OpenNames],
+            row => new AudioDescription(
+                row.GetString(0),
+                row.GetBoolean(1),
+                row.GetString(2),
+                row.GetDouble(3),
+                row.GetNullable<string>(4),
+                row.GetNullable<string>(5),
+                new(row.GetString(6), row.GetInt64(7), row.GetString(8)),
+                ServedRange.Read(row, 9),
+                row.GetFieldValue<DateTimeOffset>(11)
+            ),
+            ct
+        );
+
+    /// <returns>False if there is none.</returns>
+    public async Task<bool> DeleteAsync(Guid videoId, string language, bool onlyPending, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (
+            await transaction.LockVideoAsync(videoId, ct) is not { State: VideoState.Ready } video
+            || !await DescribeJobs.RemoveAsync(transaction, video, language, onlyPending ? ["pending"] : ["pending", "accepted"], ct)
+        )
+        {
+            return false;
+        }
+
+        await transaction.ContentChangedAsync(video, ct);
+        await transaction.AuditAsync("video.delete_audio_description", videoId, [("language", language)], ct);
+        await transaction.CommitAsync(ct);
+        return true;
+    }
+}

@@ -1,0 +1,87 @@
+namespace VideoPlatform.Management.Groups;
+
+/// <param name="Role">The reader's role, or null if the reader is no member.</param>
+/// <param name="ListedName">The reader's name in the group's class list.</param>
+public sealed record Group(Guid Id, string Name, string? Role, int MemberCount, DateTimeOffset CreatedAt, string? ListedName)
+{
+    public const string Member = "member";
+    public const string Manager = "manager";
+
+    /// <summary>Members and open offers together.</summary>
+    public const int MaxSize = 20_000;
+}
+
+public enum GroupOutcome
+{
+    Done,
+    UnknownGroup,
+    UnknownUser,
+    NameTaken,
+    Full,
+}
+
+/// <summary>Stores the groups. Names are unique regardless of case.</summary>
+public sealed class GroupStore(LifecycleDatabase database)
+{
+    private const string Select = """
+        select g.id, g.name, m.role, (select count(*)::integer from group_members where group_id = g.id), g.created_at, m.listed_name
+        from groups g left join group_members m on m.group_id = g.id and m.user_id = $1
+        """;
+
+    public Task<Group?> FindAsync(Guid readerId, Guid id, CancellationToken ct) =>
+        database.Source.FirstAsync($"{Select} where g.id = $2", [readerId, id], Map, ct);
+
+    /// <summary>Lists the reader's groups, or all. Newest first.</summary>
+    /// <param name="part">What the name must contain.</param>
+    public async Task<IReadOnlyList<Group>> ListAsync(Guid readerId, bool all, string part, Guid? below, int most, CancellationToken ct) =>
+        await database.Source.ListAsync(
+            $"""
+            {Select} where strpos(lower(g.name), lower($2)) > 0 and ($3::uuid is null or g.id < $3) {(all ? "" : "and m.user_id = $1")}
+            order by g.id desc limit $4
+            """,
+            [readerId, part, below, most],
+            Map,
+            ct
+        );
+
+    public Task<GroupOutcome> CreateAsync(Guid id, string name, CancellationToken ct) =>
+        ChangeAsync("group.create", "insert into groups (id, name) values ($1, $2) returning name", [id, name], ct);
+
+    public Task<GroupOutcome> RenameAsync(Guid id, string name, CancellationToken ct) =>
+        ChangeAsync("group.update", "update groups set name = $2 where id = $1 returning name", [id, name], ct);
+
+    /// <summary>Also deletes its memberships, offers and grants.</summary>
+    public Task<GroupOutcome> DeleteAsync(Guid id, CancellationToken ct) =>
+        ChangeAsync("group.delete", "delete from groups where id = $1 returning name", [id], ct);
+
+    private static Group Map(NpgsqlDataReader row) =>
+        new(
+            row.GetGuid(0),
+            row.GetString(1),
+            row.GetNullable<string>(2),
+            row.GetInt32(3),
+            row.GetFieldValue<DateTimeOffset>(4),
+            row.GetNullable<string>(5)
+        );
+
+    /// <param name="parameters">The first is the group's id.</param>
+    private async Task<GroupOutcome> ChangeAsync(string action, string sql, object[] parameters, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        try
+        {
+            if (await transaction.Connection.ScalarAsync<string>(sql, parameters, ct) is not { } name)
+            {
+                return GroupOutcome.UnknownGroup;
+            }
+
+            await transaction.AuditAsync(action, parameters[0], [("name", name)], ct);
+            await transaction.CommitAsync(ct);
+            return GroupOutcome.Done;
+        }
+        catch (PostgresException exception) when (exception.SqlState == PostgresErrorCodes.UniqueViolation)
+        {
+            return GroupOutcome.NameTaken;
+        }
+    }
+}

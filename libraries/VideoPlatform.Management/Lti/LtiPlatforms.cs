@@ -1,0 +1,144 @@
+namespace VideoPlatform.Management.Lti;
+
+/// <summary>A learning platform's registration of this tool.</summary>
+public sealed record LtiPlatform(
+    Guid Id,
+    string Name,
+    string Issuer,
+    string ClientId,
+    IReadOnlyList<string> DeploymentIds,
+    string AuthorizationUrl,
+    string TokenUrl,
+    string JwksUrl,
+    string? TokenAudience
+)
+{
+    public string? RefusedDeploymentId { get; init; }
+
+    /// <summary>Why a grade has not arrived. Only lists have it.</summary>
+    public string? GradeError { get; init; }
+}
+
+/// <summary>Keeps the learning platforms that admins have connected.</summary>
+public sealed class LtiPlatforms(LifecycleDatabase database)
+{
+    public const int MaxPlatforms = 200;
+
+    private const string Settings = "name, issuer, client_id, deployment_ids, authorization_url, token_url, jwks_url, token_audience";
+    private const string Columns = $"id, {Settings}, refused_deployment_id";
+
+    public Task<List<LtiPlatform>> ListAsync(CancellationToken ct) =>
+        database.Source.ListAsync(
+            $"""
+            select {Columns}, (
+                select s.error from lti_scores s join lti_courses c using (group_id)
+                where c.platform_id = p.id and s.error is not null order by s.lease_token desc limit 1)
+            from lti_platforms p order by id desc
+            """,
+            [],
+            row => Map(row) with { GradeError = row.GetNullable<string>(10) },
+            ct
+        );
+
+    public Task<List<LtiPlatform>> OfIssuerAsync(string issuer, CancellationToken ct) =>
+        database.Source.ListAsync($"select {Columns} from lti_platforms where issuer = $1", [issuer], Map, ct);
+
+    public Task<LtiPlatform?> FindAsync(Guid id, CancellationToken ct) =>
+        database.Source.FirstAsync($"select {Columns} from lti_platforms where id = $1", [id], Map, ct);
+
+    /// <param name="code">The admin's code of a dynamic registration. It is used up.</param>
+    /// <returns>False if the platform is already registered, there are too many, or the code was used meanwhile.</returns>
+    public async Task<bool> CreateAsync(LtiPlatform platform, string? code, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        await transaction.Connection.ExecuteAsync("lock table lti_platforms in share row exclusive mode", [], ct);
+        return (code is null || await LtiCodes.UseAsync(transaction, LtiCodes.Register, code, ct) is not null)
+            && await SaveAsync(
+                transaction,
+                platform,
+                "lti_platform.create",
+                $"""
+                insert into lti_platforms (id, {Settings}) select $1, $2, $3, $4, $5, $6, $7, $8, $9::text
+                where (select count(*) from lti_platforms) < {MaxPlatforms} on conflict do nothing
+                """,
+                ct
+            );
+    }
+
+    /// <returns>False if no platform has this id, issuer and client id.</returns>
+    public async Task<bool> UpdateAsync(LtiPlatform platform, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        return await SaveAsync(
+            transaction,
+            platform,
+            "lti_platform.update",
+            $"""
+            update lti_platforms set ({Settings}, refused_deployment_id) = ($2, $3, $4, $5, $6, $7, $8, $9::text, null)
+            where id = $1 and issuer = $3 and client_id = $4
+            """,
+            ct
+        );
+    }
+
+    public Task NoteRefusalAsync(Guid id, string deploymentId, CancellationToken ct) =>
+        database.Source.ExecuteAsync("update lti_platforms set refused_deployment_id = $2 where id = $1", [id, deploymentId], ct);
+
+    /// <summary>Also deletes its courses, with their grants and grades. Accounts and their videos stay.</summary>
+    public async Task<bool> DeleteAsync(Guid id, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        var connection = transaction.Connection;
+        if (await connection.ScalarAsync<string>("select name from lti_platforms where id = $1 for update", [id], ct) is not { } name)
+        {
+            return false;
+        }
+
+        await connection.ExecuteAsync("delete from groups where id in (select group_id from lti_courses where platform_id = $1)", [id], ct);
+        await connection.ExecuteAsync("delete from lti_platforms where id = $1", [id], ct);
+        await transaction.AuditAsync("lti_platform.delete", id, [("name", name)], ct);
+        await transaction.CommitAsync(ct);
+        return true;
+    }
+
+    private static async Task<bool> SaveAsync(
+        LifecycleTransaction transaction,
+        LtiPlatform platform,
+        string action,
+        string sql,
+        CancellationToken ct
+    )
+    {
+        var (id, name, issuer, client, deployments, authorization, token, keys, audience) = platform;
+        object?[] values = [id, name, issuer, client, deployments.ToArray(), authorization, token, keys, audience];
+        if (await transaction.Connection.ExecuteAsync(sql, values, ct) == 0)
+        {
+            return false;
+        }
+
+        await transaction.AuditAsync(
+            action,
+            id,
+            [("name", name), ("issuer", issuer), ("jwks_url", keys), ("deployment_ids", string.Join(',', deployments))],
+            ct
+        );
+        await transaction.CommitAsync(ct);
+        return true;
+    }
+
+    private static LtiPlatform Map(NpgsqlDataReader row) =>
+        new(
+            row.GetGuid(0),
+            row.GetString(1),
+            row.GetString(2),
+            row.GetString(3),
+            row.GetFieldValue<string[]>(4),
+            row.GetString(5),
+            row.GetString(6),
+            row.GetString(7),
+            row.GetNullable<string>(8)
+        )
+        {
+            RefusedDeploymentId = row.GetNullable<string>(9),
+        };
+}

@@ -1,0 +1,142 @@
+using Lifecycle.Store.Accounts;
+using VideoPlatform.Management.Accounts;
+
+namespace VideoPlatform.Management.Lti;
+
+/// <summary>One launch. Unlike a login, it opens only the routes of the learning platform's frame.</summary>
+public sealed record LtiSession(
+    User User,
+    byte[] Hash,
+    Guid IdentityId,
+    bool IsConnected,
+    Guid PlatformId,
+    string DeploymentId,
+    Guid GroupId,
+    bool IsInstructor,
+    Guid? LinkId,
+    string? LineItem,
+    DeepLinkReturn? Return
+)
+{
+    /// <summary>Never an admin, whatever the account's role.</summary>
+    public Principal Principal => new(User.Id);
+}
+
+/// <summary>Turns launches into sessions, and keeps their hashes.</summary>
+public sealed class LtiSessions(LifecycleDatabase database)
+{
+    private const long MaxPerPerson = 100;
+    private const int LapseBatch = 500;
+
+    private static readonly TimeSpan _life = TimeSpan.FromHours(8);
+
+    /// <returns>The session's secret, or null if the account is suspended.</returns>
+    public async Task<string?> BeginAsync(LtiLaunch launch, CancellationToken ct)
+    {
+        var admitted = await AdmitAsync(launch, ct);
+        if (admitted is (_, var userId, { } copiedUseId))
+        {
+            // A grant locks the owner's account. Holding the visitor's meanwhile could deadlock with the owner's own launch.
+            await using var transaction = await database.BeginAsync(ct);
+            await LtiUses.DecideAndCommitAsync(transaction.ActingAs(userId), copiedUseId, LtiUses.Copy, ct);
+        }
+
+        return admitted?.Secret;
+    }
+
+    private async Task<(string Secret, Guid UserId, Guid? CopiedUseId)?> AdmitAsync(LtiLaunch launch, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (await LtiIdentities.AdmitAsync(transaction, launch, ct) is not var (identityId, user))
+        {
+            return null;
+        }
+
+        var groupId = await LtiCourses.JoinAsync(transaction, launch, user.Id, ct);
+        var copiedUseId = await LtiLinks.FollowAsync(transaction, launch, groupId, ct);
+        var secret = AccountLink.NewToken();
+        await transaction.Connection.ExecuteAsync(
+            """
+            with ended as (
+                delete from lti_sessions
+                where hash = any(array(select hash from lti_sessions where identity_id = $2 order by expires_at desc offset $12)))
+            insert into lti_sessions (
+                hash, identity_id, key_version, group_id, is_instructor, link_id, line_item, return_url, return_data, takes_grades,
+                expires_at)
+            values ($1, $2, $3, $4, $5, $6::uuid, $7::text, $8::text, $9::text, $10, now() + $11)
+            """,
+            [
+                AccountLink.HashOf(secret),
+                identityId,
+                user.ApiKeyVersion,
+                groupId,
+                launch.IsInstructor,
+                launch.LinkId,
+                launch.LineItem,
+                launch.Return?.Url,
+                launch.Return?.Data,
+                launch.Return?.TakesGrades == true,
+                _life,
+                MaxPerPerson - 1,
+            ],
+            ct
+        );
+        await transaction.CommitAsync(ct);
+        return (secret, user.Id, copiedUseId);
+    }
+
+    /// <returns>Null once it has expired, or its account's credentials, its membership or its deployment have ended.</returns>
+    public Task<LtiSession?> FindAsync(string secret, CancellationToken ct) =>
+        database.Source.FirstAsync(
+            $"""
+            select u.*, s.hash, i.id, i.is_connected, p.id, c.deployment_id, s.group_id, s.is_instructor, s.link_id, s.line_item,
+                   s.return_url, s.return_data, s.takes_grades
+            from lti_sessions s
+            join lti_identities i on i.id = s.identity_id
+            join (select {UserStore.Columns} from users where disabled_at is null) u on u.id = i.user_id
+            join group_members m on m.group_id = s.group_id and m.user_id = u.id
+            join lti_courses c on c.group_id = s.group_id
+            join lti_platforms p on p.id = c.platform_id and c.deployment_id = any(p.deployment_ids)
+            where s.hash = $1 and s.expires_at > now() and s.key_version = u.api_key_version
+            """,
+            [AccountLink.HashOf(secret)],
+            Map,
+            ct
+        );
+
+    /// <summary>Deletes expired sessions, and memberships that no launch has renewed.</summary>
+    public async Task DeleteLapsedAsync(CancellationToken ct)
+    {
+        await database.Source.ExecuteAsync("delete from lti_sessions where expires_at < now()", [], ct);
+        int removed;
+        do
+        {
+            await using var transaction = await database.BeginAsync(ct);
+            removed = await LaunchAccounts.LeaveCoursesAsync(
+                transaction,
+                "(group_id, user_id) in (select group_id, user_id from group_members where lapses_at < now() limit $1 for update)",
+                LapseBatch,
+                ct
+            );
+            await transaction.CommitAsync(ct);
+        } while (removed == LapseBatch);
+    }
+
+    private static LtiSession Map(NpgsqlDataReader row)
+    {
+        var at = row.GetOrdinal("hash");
+        return new(
+            UserStore.Map(row),
+            row.GetFieldValue<byte[]>(at),
+            row.GetGuid(at + 1),
+            row.GetBoolean(at + 2),
+            row.GetGuid(at + 3),
+            row.GetString(at + 4),
+            row.GetGuid(at + 5),
+            row.GetBoolean(at + 6),
+            row.GetNullable<Guid?>(at + 7),
+            row.GetNullable<string>(at + 8),
+            row.GetNullable<string>(at + 9) is { } url ? new(url, row.GetNullable<string>(at + 10), row.GetBoolean(at + 11)) : null
+        );
+    }
+}

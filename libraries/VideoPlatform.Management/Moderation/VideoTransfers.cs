@@ -1,0 +1,81 @@
+using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Limiting;
+using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Playlists;
+
+namespace VideoPlatform.Management.Moderation;
+
+/// <summary>Gives an account's videos to another account, including deleted ones that can be restored.</summary>
+public sealed class VideoTransfers(LifecycleDatabase database)
+{
+    /// <summary>Videos per transaction. Their rows are locked meanwhile.</summary>
+    public const int Batch = 200;
+
+    /// <returns>The number of videos moved, or null if the owner was deleted or the recipient cannot own videos.</returns>
+    /// <exception cref="StorageQuotaException">The recipient has no room for all videos, including those of later batches.</exception>
+    public async Task<int?> MoveBatchAsync(Guid from, Guid to, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        var connection = transaction.Connection;
+
+        // The removal of a closed account would delete videos that it has listed before they were moved.
+        if (
+            await LockedAccount.LockAsync(transaction, from, ct) is null
+            || !await connection.ScalarAsync<bool>(
+                "select closed_at is null and disabled_at is null and role <> 'viewer' from users where id = $1 for share",
+                [to],
+                ct
+            )
+        )
+        {
+            return null;
+        }
+
+        var videos = await connection.ListAsync(
+            """
+            select id, state <> 'DELETED' from videos v
+            where owner_id = $1 and (state = any($2) or exists (select from restorable_videos r where r.video_id = v.id))
+            order by id limit $3 for update
+            """,
+            [from, VideoLifecycle.VisibleNames, Batch],
+            row => (Id: row.GetGuid(0), IsVisible: row.GetBoolean(1)),
+            ct
+        );
+        if (videos.Count < Batch)
+        {
+            await PlaylistStore.TransferAsync(transaction, from, to, ct);
+        }
+
+        if (videos.Count == 0)
+        {
+            await transaction.CommitAsync(ct);
+            return 0;
+        }
+
+        // The former owner could still read a video through its upload's session, token or Idempotency-Key.
+        await connection.ExecuteAsync(
+            """
+            with ordered as (update video_order set owner_id = $2 where video_id = any($1)),
+            worded as (update video_words set owner_id = $2 where video_id = any($1)),
+            spoken as (update spoken_words set owner_id = $2 where video_id = any($1)),
+            added as (update playlist_entries set added_by = $2 where video_id = any($1) and added_by = $3),
+            sessions as (delete from upload_sessions where video_id = any($1)),
+            tokens as (delete from upload_tokens where owner_id = $3 and video_id = any($1)),
+            keys as (delete from idempotency_keys where video_id = any($1))
+            update videos set owner_id = $2 where id = any($1)
+            """,
+            [videos.Select(video => video.Id).ToArray(), to, from],
+            ct
+        );
+        await VideoIndex.KeepAsync(connection, [.. videos.Where(video => video.IsVisible).Select(video => video.Id)], ct);
+        foreach (var video in videos)
+        {
+            await transaction.AuditAsync("video.transfer", video.Id, [("from", $"{from}"), ("to", $"{to}")], ct);
+        }
+
+        await transaction.EnforceStorageQuotaAsync(to, videos.Count < Batch ? 0 : await StorageQuotas.UsedAsync(connection, from, ct), ct);
+        await transaction.CommitAsync(ct);
+        return videos.Count;
+    }
+}

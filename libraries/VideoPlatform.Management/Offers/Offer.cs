@@ -1,0 +1,75 @@
+namespace VideoPlatform.Management.Offers;
+
+/// <summary>The group, video, playlist or channel to which an offer admits.</summary>
+public sealed record OfferTarget
+{
+    private OfferTarget(string kind, object id) => (Kind, Id) = (kind, id);
+
+    public string Kind { get; }
+
+    public object Id { get; }
+
+    public bool IsGroup => Kind == "group";
+
+    internal string Column => $"{Kind}_id";
+
+    public static OfferTarget Group(Guid id) => new("group", id);
+
+    public static OfferTarget Video(Guid id) => new("video", id);
+
+    public static OfferTarget Playlist(Guid id) => new("playlist", id);
+
+    public static OfferTarget Channel(string id) => new("channel", id);
+}
+
+/// <summary>A line of a class list. Null keeps what an earlier list has said.</summary>
+/// <param name="JoinsAsViewer">Whether an account that the offer's link creates can only watch.</param>
+public sealed record ListedPerson(string Email, string? Name, bool? JoinsAsViewer);
+
+/// <summary>A membership or a grant that waits until its link is used, or its address is verified.</summary>
+/// <param name="Mail"><c>none</c>, <c>pending</c>, <c>sent</c> or <c>failed</c>.</param>
+/// <param name="Title">Of the target.</param>
+public sealed record Offer(
+    Guid Id,
+    OfferTarget Target,
+    string Email,
+    string Role,
+    Guid CreatedBy,
+    bool IsByAdmin,
+    Guid Salt,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset ExpiresAt,
+    string Mail,
+    string Title,
+    string? ListedName,
+    bool JoinsAsViewer
+)
+{
+    internal const string Columns = """
+        o.id, o.group_id, o.video_id, o.playlist_id, o.channel_id, o.email, o.role, o.created_by,
+        (select role = 'admin' from users where id = o.created_by), o.salt, o.created_at, o.expires_at, o.mail,
+        coalesce((select name from groups where id = o.group_id), (select coalesce(title, file_name) from videos where id = o.video_id),
+            (select title from playlists where id = o.playlist_id), (select title from channels where id = o.channel_id), ''),
+        o.listed_name, o.joins_as_viewer
+        """;
+
+    internal static Offer Map(NpgsqlDataReader row) =>
+        new(
+            row.GetGuid(0),
+            !row.IsDBNull(1) ? OfferTarget.Group(row.GetGuid(1))
+                : !row.IsDBNull(2) ? OfferTarget.Video(row.GetGuid(2))
+                : !row.IsDBNull(3) ? OfferTarget.Playlist(row.GetGuid(3))
+                : OfferTarget.Channel(row.GetString(4)),
+            row.GetString(5),
+            row.GetString(6),
+            row.GetGuid(7),
+            row.GetBoolean(8),
+            row.GetGuid(9),
+            row.GetFieldValue<DateTimeOffset>(10),
+            row.GetFieldValue<DateTimeOffset>(11),
+            row.GetString(12),
+            row.GetString(13),
+            row.GetNullable<string>(14),
+            row.GetBoolean(15)
+        );
+}
