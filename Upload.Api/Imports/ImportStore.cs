@@ -1,8 +1,13 @@
+using Dapper;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Contracts.Webhooks;
+using Lifecycle.Store;
 using Lifecycle.Store.Database;
 using Lifecycle.Store.Webhooks;
 using Npgsql;
+
+[module: DapperAot]
+[module: TypeHandler(typeof(DateTimeOffset), typeof(TimeColumn))]
 
 namespace Upload.Api.Imports;
 
@@ -47,8 +52,10 @@ public sealed class ImportStore(LifecycleDatabase database)
         Failed = "failed",
         Cancelled = "cancelled";
 
-    private const string Columns =
-        "id, state, host, file_name, total_size, received, reason, case state when 'completed' then video_id end, created_at";
+    private const string Columns = """
+        id, state as status, host, file_name, total_size, received as received_bytes, reason, created_at,
+        case state when 'completed' then video_id end as video_id
+        """;
 
     private static readonly TimeSpan _keptFor = TimeSpan.FromDays(7);
 
@@ -103,7 +110,7 @@ public sealed class ImportStore(LifecycleDatabase database)
         database.Source.FirstAsync(
             $"select {Columns}, request_hash from imports where owner_id = $1 and idempotency_key = $2",
             [ownerId, key],
-            row => new RepeatedImport(Map(row), row.GetString(9)),
+            row => new RepeatedImport(Map(row), (string)row["request_hash"]),
             ct
         );
 
@@ -190,16 +197,5 @@ public sealed class ImportStore(LifecycleDatabase database)
         return true;
     }
 
-    private static ImportDetails Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetString(1),
-            row.GetString(2),
-            row.GetNullable<string>(3),
-            row.GetNullable<long?>(4),
-            row.GetInt64(5),
-            row.GetNullable<string>(6),
-            row.GetNullable<Guid?>(7),
-            row.GetFieldValue<DateTimeOffset>(8)
-        );
+    private static ImportDetails Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<ImportDetails>());
 }

@@ -85,16 +85,7 @@ public sealed class CaptionJobs(LifecycleDatabase database)
             where c.job_id = $1 and (not c.is_unasked or {LacksCaptions})
             """,
             [jobId],
-            row => new CaptionWork(
-                [.. CaptionRows.CuesOf(row)],
-                row.GetInt32(3),
-                row.GetString(4),
-                row.GetNullable<string>(5),
-                JsonSerializer.Deserialize(row.GetString(6), MediaJson.Default.Catalogue)!,
-                ServedRange.Read(row, 7),
-                row.GetInt32(9),
-                row.GetBoolean(10)
-            ),
+            row => row.Map(rows => rows.GetRowParser<CaptionWork>(), nameof(CaptionWork.Cues)) with { Cues = [.. CaptionRows.CuesOf(row)] },
             ct
         );
 

@@ -31,8 +31,8 @@ public sealed record ChunkUpload(
 public sealed class ChunkUploads(LifecycleDatabase database)
 {
     private const string Select = $"""
-        select c.id, c.video_id, c.title, v.file_name, c.phase, c.chunks, c.chunks_done, c.started_at, v.state, j.state, j.failure_reason,
-            {JobProgress.Sql}, v.owner_id is not null
+        select c.id, c.video_id, c.title, v.file_name, c.phase, c.chunks, c.chunks_done, c.started_at, v.state, j.state as job,
+            j.failure_reason, coalesce({JobProgress.Sql}, 0) as progress, v.owner_id is not null as is_owned
         from chunk_uploads c join videos v on v.id = c.video_id
         left join lateral (select * from jobs where video_id = v.id and kind = 'distribute' order by sequence desc limit 1) j on true
         """;
@@ -149,28 +149,20 @@ public sealed class ChunkUploads(LifecycleDatabase database)
 
     private static ChunkUpload Map(NpgsqlDataReader row)
     {
-        var job = row.GetNullable<string>(9) is { } name ? JobLifecycle.Table.Parse(name) : (JobState?)null;
-        var chunks = row.GetNullable<int?>(5);
-        var (phase, done) = PhaseOf(
-            row.GetNullable<string>(4),
-            chunks,
-            row.GetInt32(6),
-            VideoLifecycle.Table.Parse(row.GetString(8)),
-            job,
-            row.GetNullable<double?>(11) ?? 0
-        );
-        var failed = job is { } state && JobLifecycle.IsLost(state);
+        var stored = row.Map(rows => rows.GetRowParser<Stored>());
+        var (phase, done) = PhaseOf(stored.Phase, stored.Chunks, stored.ChunksDone, stored.State, stored.Job, stored.Progress);
+        var failed = stored.Job is { } state && JobLifecycle.IsLost(state);
         return new(
-            row.GetGuid(0),
-            row.GetGuid(1),
-            row.GetBoolean(12),
-            row.GetString(2),
-            row.GetNullable<string>(3),
+            stored.Id,
+            stored.VideoId,
+            stored.IsOwned,
+            stored.Title,
+            stored.FileName,
             failed ? UploadPhase.Failed : phase,
             UploadPhases.Percent(phase, done),
-            row.GetFieldValue<DateTimeOffset>(7),
-            chunks,
-            failed ? row.GetNullable<string>(10) ?? "The distribution to the chunk store failed." : null
+            stored.StartedAt,
+            stored.Chunks,
+            failed ? stored.FailureReason ?? "The distribution to the chunk store failed." : null
         );
     }
 
@@ -191,4 +183,20 @@ public sealed class ChunkUploads(LifecycleDatabase database)
             _ when progress > 0 => (UploadPhase.Chunking, progress),
             _ => (UploadPhase.Processing, job == JobState.Queued ? 0 : 1),
         };
+
+    internal sealed record Stored(
+        Guid Id,
+        Guid VideoId,
+        bool IsOwned,
+        string Title,
+        string? FileName,
+        string? Phase,
+        int? Chunks,
+        int ChunksDone,
+        DateTimeOffset StartedAt,
+        VideoState State,
+        JobState? Job,
+        string? FailureReason,
+        double Progress
+    );
 }

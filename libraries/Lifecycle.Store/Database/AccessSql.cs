@@ -6,11 +6,12 @@ internal static class AccessSql
     /// <summary>Whether video <c>v</c> plays without a token. Triggers have the same condition.</summary>
     public const string IsOpen = "(v.privacy in ('public', 'unlisted'))";
 
-    /// <summary>Three columns for video <c>v</c>.</summary>
-    public const string Video = $"v.privacy, v.owner_id, (select array[s.id, {Channel}] from streams s where s.video_id = v.id)";
+    /// <summary>What <see cref="Read"/> needs of video <c>v</c>, in one column.</summary>
+    public const string Video =
+        $"array[v.id::text, v.privacy, v.owner_id::text] || (select array[s.id, {Channel}] from streams s where s.video_id = v.id)";
 
-    /// <summary>The same for stream <c>s</c>.</summary>
-    public const string Stream = $"{StreamVisibility}, s.owner_id, array[null, {Channel}]";
+    /// <summary>The same for stream <c>s</c>. A query appends the entitlement.</summary>
+    public const string Stream = $"array[s.id, {StreamVisibility}, s.owner_id::text, null, {Channel}]";
 
     /// <summary>Stream <c>s</c> needs a token if its recording <c>v</c> does, or will.</summary>
     public const string StreamVisibility = $"""
@@ -25,9 +26,13 @@ internal static class AccessSql
     public const string IsUnpublished =
         "(s.has_private_recording and s.status in ('COMPLETE', 'FAILED') and coalesce(v.privacy = 'private', true))";
 
-    public static AccessResource Read(string id, NpgsqlDataReader row, int first)
+    public static AccessResource Read(NpgsqlDataReader row, int column)
     {
-        var others = row.GetNullable<string?[]>(first + 2);
-        return new(row.GetNullable<Guid?>(first + 1), VisibilityNames.Of(row.GetString(first)), id, others?[0], others?[1]);
+        var parts = row.GetFieldValue<string?[]>(column);
+        Guid? ownerId = parts[2] is { } owner ? Guid.Parse(owner) : null;
+        return new(ownerId, VisibilityNames.Of(parts[1]!), parts[0], parts.ElementAtOrDefault(3), parts.ElementAtOrDefault(4))
+        {
+            Entitlement = parts.ElementAtOrDefault(5),
+        };
     }
 }

@@ -15,7 +15,8 @@ public sealed record OwnerFields(
     Visibility Visibility
 )
 {
-    internal const string Columns = "v.title, v.description, v.tags, v.language, v.metadata::text, v.privacy";
+    internal const string Columns =
+        "v.title, v.description, v.tags, v.language, v.metadata::text, v.privacy as visibility, v.allows_download, v.original_date";
 
     private const string Untitled = "Untitled";
 
@@ -31,14 +32,5 @@ public sealed record OwnerFields(
     internal static string TitleOf(string? title, string? fileName) =>
         title ?? (string.IsNullOrEmpty(fileName) ? Untitled : MediaNames.WithoutExtension(fileName));
 
-    /// <param name="first">The index of the first of the <see cref="Columns"/>.</param>
-    internal static OwnerFields Read(NpgsqlDataReader row, int first) =>
-        new(
-            row.GetNullable<string>(first),
-            row.GetString(first + 1),
-            row.GetFieldValue<string[]>(first + 2),
-            row.GetNullable<string>(first + 3),
-            row.GetString(first + 4),
-            VisibilityNames.Of(row.GetString(first + 5))
-        );
+    internal static OwnerFields Read(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<OwnerFields>());
 }

@@ -6,7 +6,7 @@ namespace Lifecycle.Store.Descriptions;
 public static class ServedRange
 {
     /// <summary>SQL: the two columns that <see cref="Read"/> reads, of the version <c>p</c>, which can be missing.</summary>
-    internal const string Columns = "coalesce(p.range_start, 0), p.range_end";
+    internal const string Columns = "coalesce(p.range_start, 0) as range, p.range_end";
 
     internal static SourceRange Read(NpgsqlDataReader row, int first) => new(row.GetDouble(first), row.GetNullable<double?>(first + 1));
 

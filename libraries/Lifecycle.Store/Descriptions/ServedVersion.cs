@@ -20,13 +20,13 @@ public sealed record ServedVersion(bool Poster, bool Storyboard, IReadOnlyList<R
             from jsonb_array_elements(p.catalogue -> 'video') r))
         """;
 
-    /// <summary>SQL: the summary of version <c>p</c> as text.</summary>
-    internal const string Sql = $"coalesce(p.summary, {SummarySql})::text";
+    /// <summary>SQL: what <see cref="Read"/> needs of version <c>p</c> of video <c>v</c>.</summary>
+    internal const string Columns = $"coalesce(v.ready_at, p.created_at) as served, coalesce(p.summary, {SummarySql})::text";
 
-    internal static ServedVersion Read(DateTimeOffset readyAt, string json) =>
-        JsonSerializer.Deserialize(json, VideoRowJson.Default.ServedVersion)! with
+    internal static ServedVersion Read(NpgsqlDataReader row, int first) =>
+        JsonSerializer.Deserialize(row.GetString(first + 1), VideoRowJson.Default.ServedVersion)! with
         {
-            ReadyAt = readyAt,
+            ReadyAt = row.GetFieldValue<DateTimeOffset>(first),
         };
 }
 
@@ -44,8 +44,8 @@ public sealed record VideoFile(Guid JobId, string ContentType, long Bytes, int H
              and config ->> 'outputFormat' <> 'hls' and output #> '{files,0}' is not null order by sequence desc limit 100) j)
         """;
 
-    internal static IReadOnlyList<VideoFile> Read(string? json) =>
-        json is null ? [] : JsonSerializer.Deserialize(json, VideoRowJson.Default.IReadOnlyListVideoFile)!;
+    internal static IReadOnlyList<VideoFile> Read(NpgsqlDataReader row, int column) =>
+        JsonSerializer.Deserialize(row.GetNullable<string>(column) ?? "[]", VideoRowJson.Default.IReadOnlyListVideoFile)!;
 }
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]

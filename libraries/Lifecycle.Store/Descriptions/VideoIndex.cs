@@ -26,7 +26,7 @@ internal static class VideoIndex
         var videos = await connection.ListAsync(
             $"select v.id, v.file_name, {OwnerFields.Columns} from videos v where v.id = any($1)",
             [videoIds],
-            row => (Id: row.GetGuid(0), FileName: row.GetNullable<string>(1), Fields: OwnerFields.Read(row, 2)),
+            row => (Id: row.GetGuid(0), FileName: row.GetNullable<string>(1), Fields: OwnerFields.Read(row)),
             ct
         );
         string[] titles = [.. videos.Select(video => video.Fields.TitleOr(video.FileName))];

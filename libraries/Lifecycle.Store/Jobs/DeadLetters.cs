@@ -119,17 +119,5 @@ public sealed class DeadLetters(LifecycleDatabase database)
         return outcome;
     }
 
-    private static DeadLetter Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetGuid(1),
-            row.GetGuid(2),
-            row.GetGuid(3),
-            row.GetNullable<Guid?>(4),
-            row.GetString(5),
-            row.GetString(6),
-            row.GetNullable<string>(7),
-            row.GetInt32(8),
-            row.GetFieldValue<DateTimeOffset>(9)
-        );
+    private static DeadLetter Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<DeadLetter>());
 }

@@ -91,11 +91,11 @@ public sealed class JobStore(LifecycleDatabase database)
     public const int MaxOpenPerVideo = 500;
 
     private const string Select = $"""
-        select j.id, j.video_id, v.owner_id, j.kind, j.state, j.priority, {JobProgress.Sql},
-            (select t.worker_id from tasks t where t.job_id = j.id and t.state = 'leased' order by t.started_at desc limit 1),
-            coalesce((select max(t.attempt) from tasks t where t.job_id = j.id), 0),
+        select j.id, j.video_id, v.owner_id, j.kind, j.state, j.priority, {JobProgress.Sql} as progress,
+            (select t.worker_id from tasks t where t.job_id = j.id and t.state = 'leased' order by t.started_at desc limit 1) as worker_id,
+            coalesce((select max(t.attempt) from tasks t where t.job_id = j.id), 0) as attempts,
             j.config::text, j.output::text, j.failure_category, j.failure_reason, j.created_at, j.started_at, j.finished_at,
-            array(select d.depends_on from job_dependencies d where d.job_id = j.id)
+            array(select d.depends_on from job_dependencies d where d.job_id = j.id) as depends_on
         from jobs j join videos v on v.id = j.video_id
         """;
 
@@ -350,24 +350,5 @@ public sealed class JobStore(LifecycleDatabase database)
         return jobId;
     }
 
-    private static JobDetails Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetGuid(1),
-            row.GetNullable<Guid?>(2),
-            JobKind.Of(row.GetString(3)),
-            JobLifecycle.Table.Parse(row.GetString(4)),
-            row.GetInt32(5),
-            row.GetDouble(6),
-            row.GetNullable<string>(7),
-            row.GetInt32(8),
-            row.GetNullable<string>(9),
-            row.GetNullable<string>(10),
-            row.GetNullable<string>(11),
-            row.GetNullable<string>(12),
-            row.GetFieldValue<DateTimeOffset>(13),
-            row.GetNullable<DateTimeOffset?>(14),
-            row.GetNullable<DateTimeOffset?>(15),
-            row.GetFieldValue<Guid[]>(16)
-        );
+    private static JobDetails Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<JobDetails>());
 }

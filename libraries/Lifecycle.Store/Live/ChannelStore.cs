@@ -41,7 +41,10 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
         has_private_recordings
         """;
     private const string Values = "$3, $4, $5, $6, $7, $8, $9, (select id from playlists where id = $10 and owner_id = $2), $11, $12, $13";
-    private const string Columns = $"id, owner_id, key_salt, refusal, created_at, {Settings}, poster_at";
+    private const string Columns = $"""
+        id, owner_id, key_salt, refusal, created_at, poster_at, {Settings},
+        is_rehearsal as rehearsal, has_private_recordings as private_recordings
+        """;
 
     /// <returns><see langword="null"/> if the owner has <see cref="MaxPerOwner"/>.</returns>
     public async Task<LiveChannel?> CreateAsync(Guid ownerId, ChannelSettings settings, CancellationToken ct)
@@ -204,27 +207,10 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
         ];
 
     private static LiveChannel Map(NpgsqlDataReader row) =>
-        new(
-            row.GetString(0),
-            row.GetGuid(1),
-            row.GetGuid(2),
-            row.GetNullable<string>(3),
-            row.GetDateTime(4),
-            new(
-                row.GetString(5),
-                VisibilityNames.Of(row.GetString(6)),
-                row.GetString(7),
-                row.GetInt32(8),
-                row.GetInt32(9),
-                row.GetBoolean(10),
-                row.GetBoolean(11),
-                row.GetNullable<Guid?>(12),
-                row.GetNullable<DateTime?>(13),
-                row.GetNullable<string>(14),
-                row.GetBoolean(15)
-            ),
-            row.GetNullable<DateTime?>(16)
-        );
+        row.Map(rows => rows.GetRowParser<LiveChannel>(), nameof(LiveChannel.Settings)) with
+        {
+            Settings = row.Map(rows => rows.GetRowParser<ChannelSettings>()),
+        };
 
     private async Task<LiveChannel?> EndAndCommitAsync(string id, string action, string sql, CancellationToken ct)
     {

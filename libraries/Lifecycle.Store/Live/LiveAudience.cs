@@ -38,11 +38,12 @@ public sealed class LiveAudience(LifecycleDatabase database)
                     then 'cancelled'
                 when s.status in ('COMPLETE', 'FAILED') then 'ended'
                 when coalesce(l.generation, 0) = 0 then 'scheduled'
-                when l.input_at < now() - interval '10 s' then 'interrupted' else 'live' end,
-            (v.state = 'READY' or s.playback_at is not null and exists (select from live_segments where stream_id = s.id)) is true,
-            s.video_id, {Viewers},
-            coalesce(s.entitlement, s.metadata ->> 'entitlement'), {AccessSql.Stream},
-            (v.probe ->> 'durationSeconds')::float8 > l.media_milliseconds / 1000 + 10 and {VideoStore.IsSeekableSql}
+                when l.input_at < now() - interval '10 s' then 'interrupted' else 'live' end as state,
+            (v.state = 'READY' or s.playback_at is not null and exists (select from live_segments where stream_id = s.id)) is true
+                as is_playable,
+            s.video_id, {Viewers} as viewers, {AccessSql.Stream} || coalesce(s.entitlement, s.metadata ->> 'entitlement') as resource,
+            ((v.probe ->> 'durationSeconds')::float8 > l.media_milliseconds / 1000 + 10 and {VideoStore.IsSeekableSql}) is true
+                as prefers_recording
         from streams s left join live_sessions l on l.stream_id = s.id left join videos v on v.id = s.video_id
         where s.taken_down_at is null and coalesce(s.persisted_at, s.playback_at) is not null and v.state is distinct from 'DELETED'
         """;
@@ -61,20 +62,7 @@ public sealed class LiveAudience(LifecycleDatabase database)
         database.Source.FirstAsync(
             ChannelIds.IsValid(id) ? LatestOfChannelSql : $"{StreamSql} and s.id = $1",
             [id],
-            row => new ShownStream(
-                row.GetString(0),
-                row.GetString(1),
-                row.GetDateTime(2),
-                row.GetString(3),
-                row.GetBoolean(4),
-                row.GetGuid(5),
-                row.GetInt32(6),
-                AccessSql.Read(row.GetString(0), row, 8) with
-                {
-                    Entitlement = row.GetNullable<string>(7),
-                },
-                row.GetNullable<bool>(11)
-            ),
+            row => row.Map(rows => rows.GetRowParser<ShownStream>()),
             ct
         );
 

@@ -11,12 +11,12 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
     /// The stream is shown like its recording: not to everyone if that is private, and not at all if it was deleted, trimmed or replaced.
     /// </summary>
     private const string StreamSql = $"""
-        select s.status, s.playback_at is not null, s.entitlement, s.video_id, l.state,
+        select s.status, s.playback_at is not null, s.video_id, l.state,
             l.swept_at is not null or coalesce(v.state = 'DELETED', false) or v.source_key is not null or exists (
                 select from video_versions p
                 where p.video_id = v.id and p.version = v.version and (p.range_start > 0 or p.range_end is not null)),
             v.state,
-            case when l.held_until > now() then l.held_until end, {AccessSql.Stream}
+            case when l.held_until > now() then l.held_until end, {AccessSql.Stream} || s.entitlement
         from streams s left join live_sessions l on l.stream_id = s.id left join videos v on v.id = s.video_id where s.id = $1
             and s.taken_down_at is null
         """;
@@ -28,9 +28,10 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
         order by sequence, track
         """;
 
-    private const string TracksSql = """
-        select generation, track, kind, init_key, init_bytes, init_sha256, codecs, bandwidth, width, height, frame_rate from live_tracks
-        where stream_id = $1 and generation > $2 order by generation, kind desc, bandwidth desc, track
+    private const string TracksSql = $"""
+        select generation, track as name, kind = 'video' as is_video, codecs, bandwidth, width, height, frame_rate,
+            init_key as key, init_bytes as bytes, init_sha256 as sha256, '{ContentType}' as content_type
+        from live_tracks where stream_id = $1 and generation > $2 order by generation, kind desc, bandwidth desc, track
         """;
 
     /// <summary>
@@ -87,11 +88,14 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
             return null;
         }
 
-        var stream = MapStream(streamId, reader);
+        var stream = MapStream(reader);
         await reader.NextResultAsync(ct);
         var segments = await reader.ListAsync(MapSegment, ct);
         await reader.NextResultAsync(ct);
-        var parts = await reader.ListAsync(row => new LivePartRow(row.GetInt32(8), row.GetBoolean(9), MapSegment(row)), ct);
+        var parts = await reader.ListAsync(
+            row => row.Map(rows => rows.GetRowParser<LivePartRow>(), nameof(LivePartRow.File)) with { File = MapSegment(row) },
+            ct
+        );
         await reader.NextResultAsync(ct);
         return new(stream, segments, parts, await reader.ListAsync(MapTrack, ct));
     }
@@ -130,24 +134,21 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
         return command;
     }
 
-    private static LiveStreamRow MapStream(string streamId, NpgsqlDataReader row)
+    private static LiveStreamRow MapStream(NpgsqlDataReader row)
     {
         var status = StreamLifecycle.Table.Parse(row.GetString(0));
-        var session = row.GetNullable<string>(4);
-        var heldUntil = row.GetNullable<DateTimeOffset?>(7);
+        var session = row.GetNullable<string>(3);
+        var heldUntil = row.GetNullable<DateTimeOffset?>(6);
         return new(
             status,
             row.GetBoolean(1),
-            row.GetGuid(3),
+            row.GetGuid(2),
             HasEnded: session is null
                 ? StreamLifecycle.IsOver(status)
                 : heldUntil is null && LiveSessionLifecycle.Table.Parse(session) is LiveSessionState.Recording or LiveSessionState.Closed,
-            IsSwept: row.GetBoolean(5),
-            IsRecorded: row.GetNullable<string>(6) is { } video && VideoLifecycle.Table.Parse(video) == VideoState.Ready,
-            AccessSql.Read(streamId, row, 8) with
-            {
-                Entitlement = row.GetNullable<string>(2),
-            },
+            IsSwept: row.GetBoolean(4),
+            IsRecorded: row.GetNullable<string>(5) is { } video && VideoLifecycle.Table.Parse(video) == VideoState.Ready,
+            AccessSql.Read(row, 7),
             heldUntil
         );
     }
@@ -156,17 +157,10 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
         new(row.GetInt64(0), row.GetString(1), row.GetInt32(2), MapObject(row, 3), row.GetDouble(6), row.GetDateTime(7));
 
     private static LiveTrackRow MapTrack(NpgsqlDataReader row) =>
-        new(
-            row.GetInt32(0),
-            row.GetString(1),
-            row.GetString(2) == "video",
-            MapObject(row, 3),
-            row.GetString(6),
-            row.GetInt32(7),
-            row.GetNullable<int?>(8),
-            row.GetNullable<int?>(9),
-            row.GetNullable<double?>(10)
-        );
+        row.Map(rows => rows.GetRowParser<LiveTrackRow>(), nameof(LiveTrackRow.Init)) with
+        {
+            Init = row.Map(rows => rows.GetRowParser<StoredObject>()),
+        };
 
     private static StoredObject MapObject(NpgsqlDataReader row, int column) =>
         new(row.GetString(column), row.GetInt64(column + 1), row.GetString(column + 2), ContentType);

@@ -107,27 +107,17 @@ public sealed class LiveSessionQueue(LifecycleDatabase database, StreamTransitio
                 input_at = case when input_at is null or is_failing then input_at else now() end,
                 slots = least(s.slots, greatest($5, 1))
             from streams where stream_id = $1 and streams.id = stream_id
-            returning lease_token, slots, attempt, input_at is not null, ingest_endpoints::text, publisher_ingest, reconnect_seconds,
-                metadata ->> 'latency' ilike 'low' is true, metadata ->> 'passthrough' ilike 'false' is not true
+            returning stream_id, s.state, slots, lease_token, attempt, input_at is not null as was_seen, ingest_endpoints::text as inputs,
+                streams.video_id, streams.trace_parent, publisher_ingest as ingest, reconnect_seconds,
+                metadata ->> 'latency' ilike 'low' is true as is_low_latency,
+                metadata ->> 'passthrough' ilike 'false' is not true as allows_passthrough
             """,
             [streamId, LiveSessionLifecycle.Table.NameOf(next), room.Lease, workerId, room.LiveSlots],
-            row => new ClaimedSession(
-                streamId,
-                next,
-                row.GetInt32(1),
-                row.GetInt64(0),
-                row.GetInt32(2),
-                row.GetBoolean(3),
-                JsonSerializer.Deserialize(row.GetString(4), StreamJson.Default.IReadOnlyListIngestEndpoint) ?? [],
-                stream.VideoId,
-                stream.TraceParent
-            )
-            {
-                Ingest = row.GetString(5),
-                ReconnectSeconds = row.GetNullable<int?>(6),
-                IsLowLatency = row.GetBoolean(7),
-                AllowsPassthrough = row.GetBoolean(8),
-            },
+            row =>
+                row.Map(rows => rows.GetRowParser<ClaimedSession>(), nameof(ClaimedSession.Lease)) with
+                {
+                    Lease = LiveSessionLifecycle.Lease,
+                },
             ct
         );
         await transaction.CommitAsync(ct);

@@ -5,7 +5,7 @@ internal static class PushProblems
 {
     /// <summary>Five columns for session <c>l</c>.</summary>
     public const string Columns = $"""
-        case l.state when 'waiting' then l.wait_reason end,
+        case l.state when 'waiting' then l.wait_reason end as wait_reason,
         case when {PushSql.AreOpen} and (l.state = 'waiting'
             or l.state in ('reserved', 'encoding') and coalesce(l.lease_until, l.run_after) < now() - interval '5 s')
             then coalesce(l.lease_until, l.run_after) end,
@@ -14,8 +14,9 @@ internal static class PushProblems
         (select min(p.too_fast_since) from live_pushes p where p.stream_id = l.stream_id and p.ended_at is null and not p.is_finished)
         """;
 
-    public static InputReport? AddTo(InputReport? report, NpgsqlDataReader row, int first)
+    public static InputReport? AddTo(InputReport? report, NpgsqlDataReader row)
     {
+        var first = row.GetOrdinal("wait_reason");
         string[] messages =
         [
             $"Viewers wait for a worker, but the broadcast is being recorded. {row.GetNullable<string>(first) ?? LiveSlots.NoWorker}",

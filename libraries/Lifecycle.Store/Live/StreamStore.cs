@@ -82,12 +82,13 @@ public sealed record StreamAudience(bool All, Guid? OwnerId, string? ChannelId =
 public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, IOptions<StreamOptions> options)
 {
     private const string Columns = $"""
-        s.id, s.owner_id, s.title, s.start_time, s.ingest_endpoints::text, s.metadata::text, s.accepted_at, s.status, s.status_reason,
-        s.status_at, s.ready_at, s.live_at, s.ended_at, s.workflow_state, s.workflow_entered_at, s.workflow_attempt, s.workflow_error,
-        s.playback_at, s.entitlement, s.video_id, l.recording_error, l.input_error, l.input_report::text,
+        s.id, s.owner_id, s.title, s.start_time, s.ingest_endpoints::text, s.metadata::text, s.accepted_at, s.status, s.status_at,
+        s.status_reason as reason, s.ready_at, s.live_at, s.ended_at, s.workflow_state as workflow, s.workflow_entered_at,
+        s.workflow_attempt, s.workflow_error, s.playback_at, s.entitlement, s.video_id, l.recording_error, l.input_error,
         (select g.program_date_time + make_interval(secs => g.duration) from live_segments g
-            where g.stream_id = s.id order by g.sequence desc limit 1),
-        s.takedown_reason, s.taken_down_at, s.key_salt, s.channel_id, s.is_rehearsal, l.state = 'recording', {PushProblems.Columns}
+            where g.stream_id = s.id order by g.sequence desc limit 1) as playable_until,
+        s.takedown_reason as takedown, s.taken_down_at, s.key_salt, s.channel_id, s.is_rehearsal,
+        (l.state = 'recording') is true as is_recording_pending, l.input_report::text, {PushProblems.Columns}
         """;
 
     /// <summary>
@@ -263,40 +264,12 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
             ct
         );
 
-    private static StreamDetails Map(NpgsqlDataReader row) =>
-        new(
-            row.GetString(0),
-            row.GetNullable<Guid?>(1),
-            row.GetString(2),
-            row.GetDateTime(3),
-            JsonSerializer.Deserialize(row.GetString(4), StreamJson.Default.IReadOnlyListIngestEndpoint)!,
-            JsonSerializer.Deserialize(row.GetString(5), StreamJson.Default.IReadOnlyDictionaryStringString)!,
-            row.GetDateTime(6),
-            StreamLifecycle.Table.Parse(row.GetString(7)),
-            row.GetNullable<string>(8),
-            row.GetDateTime(9),
-            row.GetNullable<DateTime?>(10),
-            row.GetNullable<DateTime?>(11),
-            row.GetNullable<DateTime?>(12),
-            ProvisionWorkflow.Table.Parse(row.GetString(13)),
-            row.GetDateTime(14),
-            row.GetInt32(15),
-            row.GetNullable<string>(16),
-            row.GetNullable<DateTime?>(17),
-            row.GetNullable<string>(18),
-            row.GetGuid(19),
-            row.GetNullable<string>(20),
-            row.GetNullable<string>(21),
-            PushProblems.AddTo(
-                row.GetNullable<string>(22) is { } report ? JsonSerializer.Deserialize(report, StreamJson.Default.InputReport) : null,
-                row,
-                30
-            ),
-            row.GetNullable<DateTime?>(23),
-            Takedown.Read(row, 24),
-            row.GetNullable<Guid?>(26),
-            row.GetNullable<string>(27),
-            row.GetBoolean(28),
-            row.GetNullable<bool>(29)
-        );
+    private static StreamDetails Map(NpgsqlDataReader row)
+    {
+        var report = JsonSerializer.Deserialize(row.GetNullable<string>("input_report") ?? "null", StreamJson.Default.InputReport);
+        return row.Map(rows => rows.GetRowParser<StreamDetails>(), nameof(StreamDetails.Input)) with
+        {
+            Input = PushProblems.AddTo(report, row),
+        };
+    }
 }

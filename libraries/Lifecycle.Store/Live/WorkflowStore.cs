@@ -67,25 +67,12 @@ public sealed class WorkflowStore(LifecycleDatabase database)
     ) =>
         transaction.Connection.FirstAsync(
             $"""
-            select {LockedStream.Columns}, title, start_time, ingest_endpoints::text, metadata::text, workflow_attempt, status_reason,
-                confirmation_reason, workflow_error, accepted_at, workflow_entered_at, now()
+            select {LockedStream.Columns}, title, start_time, ingest_endpoints::text, metadata::text, workflow_attempt as attempt,
+                status_reason as reason, confirmation_reason, workflow_error as error, accepted_at, workflow_entered_at as entered_at, now()
             from streams where id = $2 and {IsDue} for update skip locked
             """,
             [confirmationWithin, streamId],
-            row => new DueStream(
-                LockedStream.Map(row),
-                row.GetString(7),
-                row.GetDateTime(8),
-                JsonSerializer.Deserialize(row.GetString(9), StreamJson.Default.IReadOnlyListIngestEndpoint)!,
-                JsonSerializer.Deserialize(row.GetString(10), StreamJson.Default.IReadOnlyDictionaryStringString)!,
-                row.GetInt32(11),
-                row.GetNullable<string>(12),
-                row.GetNullable<string>(13),
-                row.GetNullable<string>(14),
-                row.GetDateTime(15),
-                row.GetDateTime(16),
-                row.GetDateTime(17)
-            ),
+            row => row.Map(rows => rows.GetRowParser<DueStream>(), nameof(DueStream.Stream)) with { Stream = LockedStream.Map(row) },
             ct
         );
 

@@ -47,8 +47,11 @@ public sealed record ClaimedTask(
     /// <summary>The time between the task becoming due and its claim.</summary>
     public TimeSpan Waited { get; init; }
 
+    /// <summary>Null for the first upload.</summary>
+    public string? ReplacementKey { get; init; }
+
     /// <summary>The file that the job reads, even if the video has got another since.</summary>
-    public string SourceKey { get; init; } = ObjectKeys.Source(VideoId);
+    public string SourceKey => ReplacementKey ?? ObjectKeys.Source(VideoId);
 
     public SourceRange Range { get; init; }
 
@@ -70,30 +73,14 @@ public sealed record ClaimedTask(
     /// <summary>Those of the worker that has claimed it.</summary>
     internal string[] Capabilities { get; init; } = [];
 
-    internal const string Columns =
-        "t.id, t.job_id, t.video_id, t.kind, t.ordinal, t.attempt, j.version, t.lease_token, j.trace_parent, "
-        + "j.kind, t.slots, j.source_key, j.range_start, j.range_end, j.edit, j.audio_correction";
+    internal const string Columns = $"""
+        t.id as task_id, t.job_id, t.video_id, t.kind, t.ordinal, t.attempt, j.version, t.lease_token, j.trace_parent, j.kind as job,
+        t.slots, j.priority, j.source_key as replacement_key, j.range_start as range, j.range_end, j.edit, j.audio_correction,
+        now() - t.run_after as waited, {TaskQueue.IsAwaited} as is_awaited, t.output::text as earlier_output,
+        case when t.wanted_at is null then array[]::text[] else t.wanted_tracks end as wanted_tracks
+        """;
 
-    internal static ClaimedTask Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetGuid(1),
-            row.GetGuid(2),
-            TaskLifecycle.ParseKind(row.GetString(3)),
-            row.GetInt32(4),
-            row.GetInt32(5),
-            row.GetInt32(6),
-            row.GetInt64(7),
-            row.GetNullable<string>(8),
-            JobKind.Of(row.GetString(9)),
-            row.GetInt32(10)
-        )
-        {
-            SourceKey = row.GetNullable<string>(11) ?? ObjectKeys.Source(row.GetGuid(2)),
-            Range = new(row.GetDouble(12), row.GetNullable<double?>(13)),
-            Edit = row.IsDBNull(14) ? null : EditKinds.Of(row.GetString(14)),
-            AudioCorrection = row.IsDBNull(15) ? null : AudioCorrection.Parse(row.GetString(15)),
-        };
+    internal static ClaimedTask Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<ClaimedTask>());
 }
 
 /// <summary>The capacity of a worker and of the whole pool.</summary>
@@ -154,7 +141,7 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
     internal const int BeforeAllTurns = 11;
 
     /// <summary>SQL: whether a viewer's request is waiting for task <c>t</c>.</summary>
-    private const string IsAwaited = "(t.wanted_at is not null and coalesce(t.awaited_until > now(), false))";
+    internal const string IsAwaited = "(t.wanted_at is not null and coalesce(t.awaited_until > now(), false))";
 
     private const string CountOpen =
         "select count(*) from tasks t join jobs j on j.id = t.job_id where t.state = 'runnable' and j.state in ('queued', 'processing')";
@@ -257,22 +244,13 @@ public sealed class TaskQueue(LifecycleDatabase database, IOptions<LeaseOptions>
                 update tasks t set state = $2, lease_token = nextval('lease_tokens'), lease_until = now() + $3, worker_id = $4,
                     started_at = now()
                 from jobs j where t.id = $1 and t.state = 'runnable' and t.run_after <= now() and j.id = t.job_id
-                returning {ClaimedTask.Columns}, now() - t.run_after,
-                    case when t.wanted_at is not null then t.wanted_tracks end, {IsAwaited}, t.output::text),
-            noted as (insert into task_runs (task_id, lease_token, attempt, worker_id) select id, lease_token, attempt, $4 from claimed)
+                returning {ClaimedTask.Columns}),
+            noted as (insert into task_runs (task_id, lease_token, attempt, worker_id)
+                select task_id, lease_token, attempt, $4 from claimed)
             select * from claimed
             """,
             [candidate.TaskId, TaskLifecycle.Table.NameAfter(TaskState.Runnable, TaskTrigger.Claimed), Lease, workerId],
-            row =>
-                ClaimedTask.Map(row) with
-                {
-                    Slots = candidate.Slots,
-                    Priority = job.Priority,
-                    Waited = row.GetTimeSpan(16),
-                    WantedTracks = row.GetNullable<string[]>(17) ?? [],
-                    IsAwaited = row.GetBoolean(18),
-                    EarlierOutput = row.GetNullable<string>(19),
-                },
+            row => ClaimedTask.Map(row) with { Slots = candidate.Slots },
             ct
         );
         if (task is not null)

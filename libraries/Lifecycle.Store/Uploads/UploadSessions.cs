@@ -16,8 +16,9 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
         """;
 
     private const string Select = $"""
-        select s.id, s.video_id, s.owner_id, s.kind, v.file_name, s.total_size, s.part_size, {Received}, s.tail_key, s.metadata, s.concat,
-            s.expires_at, coalesce(r.state, v.state), v.upload_token, v.s3_upload_id, v.replaces
+        select s.id, s.video_id, s.owner_id, s.kind, v.file_name, s.total_size as total_bytes, s.part_size as part_bytes,
+            {Received} as received, s.tail_key, s.metadata, s.concat, s.expires_at, coalesce(r.state, v.state) as state,
+            v.upload_token, v.s3_upload_id, v.replaces
         from upload_sessions s join videos v on v.id = s.video_id
         left join videos r on r.id = v.replaces and v.state = 'DELETED' and r.owner_id = s.owner_id
             and not {VersionJobs.ReplacedNothingSql}
@@ -302,27 +303,7 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
         }
     }
 
-    private static UploadSession Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetGuid(1),
-            row.GetGuid(2),
-            Enum.Parse<UploadKind>(row.GetString(3), ignoreCase: true),
-            row.GetNullable<string>(4),
-            row.GetInt64(5),
-            row.GetInt32(6),
-            row.GetInt64(7),
-            row.GetNullable<string>(8),
-            row.GetNullable<string>(9),
-            row.GetNullable<string>(10),
-            row.GetFieldValue<DateTimeOffset>(11),
-            VideoLifecycle.Table.Parse(row.GetString(12)),
-            row.GetNullable<long?>(13),
-            row.GetNullable<string>(14)
-        )
-        {
-            Replaces = row.GetNullable<Guid?>(15),
-        };
+    private static UploadSession Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<UploadSession>());
 
     private static SessionPart MapPart(NpgsqlDataReader row) =>
         new(row.GetInt32(0), row.GetInt64(1), row.GetString(2), row.GetFieldValue<DateTimeOffset>(3));

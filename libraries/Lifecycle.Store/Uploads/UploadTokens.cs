@@ -244,22 +244,9 @@ public sealed class UploadTokens(LifecycleDatabase database)
     }
 
     private static UploadToken Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetGuid(1),
-            row.GetInt64(2),
-            new(
-                row.GetNullable<string>(3),
-                row.GetNullable<string>(8),
-                row.GetNullable<string[]>(9),
-                row.IsDBNull(4) ? null : VisibilityNames.Of(row.GetString(4))
-            ),
-            row.GetFieldValue<DateTimeOffset>(5),
-            row.GetFieldValue<DateTimeOffset>(6),
-            row.GetNullable<Guid?>(7)
-        )
+        row.Map(rows => rows.GetRowParser<UploadToken>(), nameof(UploadToken.Fields)) with
         {
-            Replaces = row.GetNullable<Guid?>(10),
+            Fields = row.Map(rows => rows.GetRowParser<UploadFields>()),
         };
 
     private sealed record Held(Guid? VideoId);

@@ -16,8 +16,8 @@ internal static class FileSwitch
     {
         var connection = transaction.Connection;
         var next = await connection.FirstAsync(
-            $"""
-            select coalesce(s.source_key, ''), s.was_served, j.range_start, j.range_end, v.file_name, {OwnerFields.Columns}
+            """
+            select coalesce(s.source_key, ''), s.was_served, j.range_start, j.range_end, v.title, v.file_name
             from jobs j join videos v on v.id = j.video_id and v.source_key is distinct from j.source_key
             join video_sources s on s.video_id = v.id and s.source_key is not distinct from j.source_key where j.id = $1
             """,
@@ -27,7 +27,8 @@ internal static class FileSwitch
                 File = row.GetString(0),
                 WasServed = row.GetBoolean(1),
                 Range = ServedRange.Read(row, 2),
-                Title = OwnerFields.Read(row, 5).TitleOr(row.GetNullable<string>(4)), // one from the file's name must not change
+                // A title from the file's name must not change.
+                Title = OwnerFields.TitleOf(row.GetNullable<string>(4), row.GetNullable<string>(5)),
             },
             ct
         );

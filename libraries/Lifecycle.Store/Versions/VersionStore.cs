@@ -53,9 +53,9 @@ public sealed class VersionStore(LifecycleDatabase database)
     public async Task<IReadOnlyList<VersionDetails>> ListAsync(Guid videoId, CancellationToken ct) =>
         await database.Source.ListAsync(
             $"""
-            select a.*, coalesce(s.file_name, v.file_name) from videos v cross join lateral (
-                select p.version, p.range_start, p.range_end, (p.catalogue ->> 'durationSeconds')::float8, {SourceSeconds},
-                    p.created_at, p.played_until, null::uuid, p.source_key, p.audio_correction
+            select a.*, coalesce(s.file_name, v.file_name) as file_name from videos v cross join lateral (
+                select p.version, p.range_start as range, p.range_end, (p.catalogue ->> 'durationSeconds')::float8 as seconds,
+                    {SourceSeconds} as source_seconds, p.created_at, p.played_until, null::uuid as job_id, p.source_key, p.audio_correction
                 from video_versions p where p.video_id = v.id and (p.version = v.version or p.played_until is not null)
                 union all select j.version, j.range_start, j.range_end, null, null, j.created_at, null, j.id,
                     j.source_key, j.audio_correction
@@ -64,17 +64,11 @@ public sealed class VersionStore(LifecycleDatabase database)
             where v.id = $1 order by a.version desc
             """,
             [videoId],
-            row => new VersionDetails(
-                row.GetInt32(0),
-                row.GetNullable<string>(10),
-                ServedRange.Read(row, 1),
-                row.GetNullable<double?>(3),
-                row.GetNullable<double?>(4),
-                row.GetFieldValue<DateTimeOffset>(5),
-                row.GetNullable<DateTimeOffset?>(6),
-                row.GetNullable<Guid?>(7),
-                AudioCorrection.Parse(row.GetNullable<string>(9)) != AudioCorrection.None
-            ),
+            row =>
+                row.Map(rows => rows.GetRowParser<VersionDetails>(), nameof(VersionDetails.CorrectsAudio)) with
+                {
+                    CorrectsAudio = AudioCorrection.Parse(row.GetNullable<string>("audio_correction")) != AudioCorrection.None,
+                },
             ct
         );
 

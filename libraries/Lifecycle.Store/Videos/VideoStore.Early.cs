@@ -87,13 +87,13 @@ public sealed partial class VideoStore
                 (
                     State: VideoLifecycle.Table.Parse(row.GetString(0)),
                     IsPlayable: row.GetBoolean(1),
-                    Resource: AccessSql.Read($"{videoId}", row, 2),
-                    JobId: row.GetNullable<Guid>(5),
-                    Sequence: row.GetNullable<long>(6),
-                    HasOutline: row.GetBoolean(9),
-                    Added: row.IsDBNull(6)
+                    Resource: AccessSql.Read(row, 2),
+                    JobId: row.GetNullable<Guid>(3),
+                    Sequence: row.GetNullable<long>(4),
+                    HasOutline: row.GetBoolean(7),
+                    Added: row.IsDBNull(4)
                         ? null
-                        : new EarlySegments(row.GetInt32(7), JsonSerializer.Deserialize(row.GetString(8), MediaJson.Default.Catalogue)!)
+                        : new EarlySegments(row.GetInt32(5), JsonSerializer.Deserialize(row.GetString(6), MediaJson.Default.Catalogue)!)
                 ),
             ct
         );

@@ -3,8 +3,8 @@ namespace Lifecycle.Store.Videos;
 /// <summary>An admin's removal of a video or stream, which its owner cannot undo.</summary>
 public sealed record Takedown(string Reason, DateTimeOffset At)
 {
-    internal static Takedown? Read(NpgsqlDataReader row, int first) =>
-        row.IsDBNull(first) ? null : new(row.GetString(first), row.GetFieldValue<DateTimeOffset>(first + 1));
+    internal static Takedown Read(NpgsqlDataReader row, int first) =>
+        new(row.GetString(first), row.GetFieldValue<DateTimeOffset>(first + 1));
 }
 
 /// <summary>Takes videos down. Such a video is a deleted one, so every route, cache and copy already treats it as missing.</summary>

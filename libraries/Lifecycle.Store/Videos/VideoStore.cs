@@ -80,13 +80,18 @@ public sealed record VideoDetails(
 
     public SourceRange Range { get; init; }
 
-    public IReadOnlyList<CaptionTrack> Captions { get; init; } = [];
+    public IReadOnlyList<CaptionTrack> Tracks { get; init; } = [];
 
-    public IReadOnlyList<CaptionTrack> Descriptions { get; init; } = [];
+    public IReadOnlyList<CaptionTrack> Captions => [.. Tracks.Where(track => !track.IsDescriptions)];
+
+    public IReadOnlyList<CaptionTrack> Descriptions => [.. Tracks.Where(track => track.IsDescriptions)];
 
     public bool HasWithheldCaptions { get; init; }
 
-    public string SourceKey { get; init; } = ObjectKeys.Source(Id);
+    /// <summary>Null for the first upload.</summary>
+    public string? ReplacementKey { get; init; }
+
+    public string SourceKey => ReplacementKey ?? ObjectKeys.Source(Id);
 
     /// <summary>The poster that the owner chose.</summary>
     public StoredObject? Poster { get; init; }
@@ -101,20 +106,16 @@ public sealed partial class VideoStore(LifecycleDatabase database)
 
     /// <summary>The columns that <see cref="Map"/> reads.</summary>
     internal const string Columns = $"""
-        v.id, v.owner_id, v.file_name, v.source_bytes, v.state, v.failure_category, v.failure_reason,
-            coalesce(p.media, v.probe)::text, v.created_at, v.updated_at, {EdgeCopies.StateSql},
-            {OwnerFields.Columns}, coalesce(v.ready_at, p.created_at), {ServedVersion.Sql}, {VideoFile.Sql}, {IsPlayableSql},
-        v.takedown_reason, v.taken_down_at,
-        v.version, {ServedRange.Columns}, v.source_key, {PosterStore.ShownSql}, v.allows_download,
-        {CaptionRows.TracksSql}, {IsSeekableSql},
-        {AccessSql.Video}, case when v.source_key is null then v.recording_losses end,
-        v.original_date, {CaptionRows.HasWithheldSql}
+        v.id, v.owner_id, v.file_name, v.source_bytes as bytes, v.state, v.failure_category, v.failure_reason, v.created_at, v.updated_at,
+        coalesce(p.media, v.probe)::text as media, {EdgeCopies.StateSql} as edge, {OwnerFields.Columns}, {AccessSql.Video} as resource,
+        v.version, {ServedVersion.Columns}, {ServedRange.Columns}, v.source_key as replacement_key, {PosterStore.ShownSql} as poster,
+        {VideoFile.Sql} as files, {IsPlayableSql} as is_playable, {IsSeekableSql} as is_seekable,
+        {CaptionRows.TracksSql} as tracks, {CaptionRows.HasWithheldSql} as has_withheld_captions,
+        v.takedown_reason as takedown, v.taken_down_at,
+        coalesce(case when v.source_key is null then v.recording_losses end, array[]::text[]) as recording_losses
         """;
 
     internal const string Tables = "from videos v left join video_versions p on p.video_id = v.id and p.version = v.version";
-
-    /// <summary>The index of the first column after <see cref="Columns"/>.</summary>
-    internal const int ColumnCount = 37;
 
     public Task<VideoDetails?> FindAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync($"{Select} where v.id = $1 and v.state = any($2)", [videoId, VideoLifecycle.VisibleNames], Map, ct);
@@ -127,21 +128,15 @@ public sealed partial class VideoStore(LifecycleDatabase database)
     public async Task<IReadOnlyList<VideoStatus>> StatusesAsync(IReadOnlyCollection<Guid> videoIds, CancellationToken ct) =>
         await database.Source.ListAsync(
             $"""
-            select v.id, v.state, v.sequence, v.updated_at, v.failure_category, v.failure_reason,
+            select v.id as video_id, v.state, v.sequence, v.updated_at as at, v.failure_category, v.failure_reason,
                 case when v.state = 'READY' then 1 else coalesce((
                     select {JobProgress.Sql} from jobs j where j.video_id = v.id and j.kind = 'ingest'
-                        order by j.sequence desc limit 1), 0) end,
-                {IsPlayableSql}, {IsSeekableSql}, {AccessSql.Video}
+                        order by j.sequence desc limit 1), 0) end as progress,
+                {IsPlayableSql} as is_playable, {IsSeekableSql} as is_seekable, {AccessSql.Video} as resource
             from videos v where v.id = any($1) and v.state = any($2)
             """,
             [videoIds.ToArray(), VideoLifecycle.VisibleNames],
-            row =>
-                MapStatus(row) with
-                {
-                    IsPlayable = row.GetBoolean(7),
-                    IsSeekable = row.GetBoolean(8),
-                    Resource = AccessSql.Read($"{row.GetGuid(0)}", row, 9),
-                },
+            row => row.Map(rows => rows.GetRowParser<VideoStatus>()),
             ct
         );
 
@@ -162,29 +157,15 @@ public sealed partial class VideoStore(LifecycleDatabase database)
     public Task<PublishedVideo?> PublishedAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync(
             $"""
-            select v.state, p.catalogue::text, p.conformance::text, {EdgeCopies.ReadySql}, {AccessSql.Video},
-                v.revision, {ServedRange.Columns}, {PosterStore.ShownSql}, {CaptionRows.TracksSql}, coalesce(p.source_key, ''),
-                {DescribedTracks.Sql}, {CaptionRows.HasDeletedSql} or {CaptionRows.HasWithheldSql}
+            select v.state, p.catalogue::text, p.conformance::text, {EdgeCopies.ReadySql} as edge_copy, {AccessSql.Video} as resource,
+                v.revision, {ServedRange.Columns}, {PosterStore.ShownSql} as poster, {CaptionRows.TracksSql} as captions,
+                coalesce(p.source_key, '') as file, {DescribedTracks.Sql} as described_audio,
+                {CaptionRows.HasDeletedSql} or {CaptionRows.HasWithheldSql} as hides_closed_captions
             from videos v
             left join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1 and v.state = any($2)
             """,
             [videoId, VideoLifecycle.VisibleNames],
-            row => new PublishedVideo(
-                VideoLifecycle.Table.Parse(row.GetString(0)),
-                row.GetNullable<string>(1),
-                row.GetNullable<string>(2),
-                row.GetNullable<Guid?>(3),
-                AccessSql.Read($"{videoId}", row, 4)
-            )
-            {
-                Revision = row.GetInt32(7),
-                Range = ServedRange.Read(row, 8),
-                Poster = PosterOf(row, 10),
-                Captions = CaptionRows.ReadTracks(row, 11),
-                File = row.GetString(12),
-                DescribedAudio = DescribedTracks.Read(row, 13),
-                HidesClosedCaptions = row.GetBoolean(14),
-            },
+            row => row.Map(rows => rows.GetRowParser<PublishedVideo>()),
             ct
         );
 
@@ -192,21 +173,20 @@ public sealed partial class VideoStore(LifecycleDatabase database)
     public async Task<IReadOnlyList<KeptVersion>> KeptAsync(Guid videoId, CancellationToken ct) =>
         await database.Source.ListAsync(
             $"""
-            select p.catalogue::text, {ServedRange.Columns}, coalesce(p.source_key, ''), {CaptionRows.TracksSql},
-                {BaseVersions.Covers("served", "p")}, coalesce(p.audience, 'private'), coalesce(p.replaced_at, p.created_at),
-                {DescribedTracks.Sql}
+            select p.catalogue::text, {ServedRange.Columns}, coalesce(p.source_key, '') as file, {CaptionRows.TracksSql} as captions,
+                case when not ({BaseVersions.Covers("served", "p")}) then coalesce(p.audience, 'private') end as former_visibility,
+                coalesce(p.replaced_at, p.created_at) as until, {DescribedTracks.Sql} as described_audio
             from videos v join video_versions served on served.video_id = v.id and served.version = v.version
             join video_versions p on p.video_id = v.id and p.played_until is not null where v.id = $1
             """,
             [videoId],
-            row => new KeptVersion(
-                row.GetString(0),
-                ServedRange.Read(row, 1),
-                row.GetString(3),
-                CaptionRows.ReadTracks(row, 4),
-                row.GetBoolean(5) ? null : new(VisibilityNames.Of(row.GetString(6)), row.GetFieldValue<DateTimeOffset>(7)),
-                DescribedTracks.Read(row, 8)
-            ),
+            row =>
+                row.Map(rows => rows.GetRowParser<KeptVersion>(), nameof(KeptVersion.Audience)) with
+                {
+                    Audience = row.GetNullable<string>("former_visibility") is { } name
+                        ? new(VisibilityNames.Of(name), row.GetNullable<DateTimeOffset>("until"))
+                        : null,
+                },
             ct
         );
 
@@ -223,56 +203,18 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             row =>
                 (
                     Id: row.GetGuid(0),
-                    From: new ServedFrom(
-                        row.GetInt32(1),
-                        row.GetNullable<Guid?>(2),
-                        AccessSql.Read($"{row.GetGuid(0)}", row, 3),
-                        row.GetInt32(6)
-                    )
+                    From: new ServedFrom(row.GetInt32(1), row.GetNullable<Guid?>(2), AccessSql.Read(row, 3), row.GetInt32(4))
                 ),
             ct
         );
         return rows.ToDictionary(row => row.Id, row => row.From);
     }
 
-    internal static VideoDetails Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetNullable<Guid?>(1),
-            row.GetNullable<string>(2),
-            row.GetNullable<long?>(3),
-            VideoLifecycle.Table.Parse(row.GetString(4)),
-            row.GetNullable<string>(5),
-            row.GetNullable<string>(6),
-            row.GetNullable<string>(7),
-            row.GetFieldValue<DateTimeOffset>(8),
-            row.GetFieldValue<DateTimeOffset>(9),
-            Enum.Parse<EdgeState>(row.GetString(10))
-        )
-        {
-            Fields = OwnerFields.Read(row, 11) with
-            {
-                AllowsDownload = row.GetBoolean(28),
-                OriginalDate = row.GetNullable<DateTimeOffset?>(35),
-            },
-            Resource = AccessSql.Read($"{row.GetGuid(0)}", row, 31) with { AllowsDownload = row.GetBoolean(28) },
-            Served = row.IsDBNull(17) ? null : ServedVersion.Read(row.GetFieldValue<DateTimeOffset>(17), row.GetString(18)),
-            Files = VideoFile.Read(row.GetNullable<string>(19)),
-            IsPlayable = row.GetBoolean(20),
-            IsSeekable = row.GetBoolean(30),
-            Takedown = Takedown.Read(row, 21),
-            Version = row.GetInt32(23),
-            Range = ServedRange.Read(row, 24),
-            SourceKey = row.GetNullable<string>(26) ?? ObjectKeys.Source(row.GetGuid(0)),
-            Poster = PosterOf(row, 27),
-            Captions = [.. CaptionRows.ReadTracks(row, 29).Where(track => !track.IsDescriptions)],
-            Descriptions = [.. CaptionRows.ReadTracks(row, 29).Where(track => track.IsDescriptions)],
-            RecordingLosses = row.GetNullable<string[]>(34) ?? [],
-            HasWithheldCaptions = row.GetBoolean(36),
-        };
-
-    private static StoredObject? PosterOf(NpgsqlDataReader row, int column) =>
-        row.IsDBNull(column) ? null : JsonSerializer.Deserialize(row.GetString(column), MediaJson.Default.StoredObject);
+    internal static VideoDetails Map(NpgsqlDataReader row)
+    {
+        var (video, fields) = (row.Map(rows => rows.GetRowParser<VideoDetails>(), nameof(VideoDetails.Fields)), OwnerFields.Read(row));
+        return video with { Fields = fields, Resource = video.Resource with { AllowsDownload = fields.AllowsDownload } };
+    }
 
     private static VideoStatus MapStatus(NpgsqlDataReader row) =>
         new(

@@ -5,23 +5,14 @@ internal static class JobEventRow
 {
     /// <summary>The columns of a row <c>j</c> of jobs. A query selects them first.</summary>
     public const string Columns = $"""
-        j.id, j.video_id, j.state, j.priority, {JobProgress.Sql},
+        j.id, j.video_id, j.state as status, j.priority, {JobProgress.Sql} as progress,
         j.created_at, j.started_at, j.finished_at, j.failure_category, j.failure_reason
         """;
 
-    /// <summary>The index of the first further column.</summary>
-    public const int Count = 10;
-
-    public static JobEventData Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetGuid(1),
-            row.GetString(2),
-            row.GetInt32(3),
-            Math.Round(row.GetDouble(4) * 100, 1),
-            row.GetDateTime(5),
-            row.GetNullable<DateTime?>(6),
-            row.GetNullable<DateTime?>(7),
-            row.GetNullable<string>(8) is { } category ? new(category, row.GetNullable<string>(9) ?? "") : null
-        );
+    public static JobEventData Map(NpgsqlDataReader row)
+    {
+        var job = row.Map(rows => rows.GetRowParser<JobEventData>(), nameof(JobEventData.Error));
+        var (category, reason) = (row.GetNullable<string>("failure_category"), row.GetNullable<string>("failure_reason"));
+        return job with { Progress = Math.Round(job.Progress * 100, 1), Error = category is null ? null : new(category, reason ?? "") };
+    }
 }

@@ -39,7 +39,7 @@ public sealed record AccountLink(
     internal const string Columns = """
         id, kind, email, role, user_id, created_at, expires_at,
         case when mail_due is not null then 'pending' when mail_error is not null then 'failed' when mail_attempts > 0 then 'sent'
-            else 'none' end, mail_error
+            else 'none' end as mail, mail_error
         """;
 
     public static string NameOf(LinkKind kind) => kind.ToString().ToLowerInvariant();
@@ -49,18 +49,7 @@ public sealed record AccountLink(
     /// <summary>Tokens are random, so a fast hash is enough.</summary>
     internal static byte[] HashOf(string token) => SHA256.HashData(Encoding.UTF8.GetBytes(token));
 
-    internal static AccountLink Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            Enum.Parse<LinkKind>(row.GetString(1), ignoreCase: true),
-            row.GetString(2),
-            RoleNames.Parse(row.GetString(3)) ?? Role.Viewer,
-            row.GetNullable<Guid?>(4),
-            row.GetFieldValue<DateTimeOffset>(5),
-            row.GetFieldValue<DateTimeOffset>(6),
-            row.GetString(7),
-            row.GetNullable<string>(8)
-        );
+    internal static AccountLink Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<AccountLink>());
 }
 
 /// <summary>A link with its token, which exists only in memory. Not a record, so that it cannot print itself into a log.</summary>

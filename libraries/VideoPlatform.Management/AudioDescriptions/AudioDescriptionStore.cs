@@ -30,26 +30,20 @@ public sealed class AudioDescriptionStore(LifecycleDatabase database)
     public async Task<IReadOnlyList<AudioDescription>> ListAsync(Guid videoId, CancellationToken ct) =>
         await database.Source.ListAsync(
             $"""
-            select d.language, d.state = 'pending',
+            select d.language, d.state = 'pending' as is_pending,
                 case when {DescribedTracks.ExistsSql} then 'ready' when j.state = any($2) then 'processing'
-                    when d.state = 'accepted' and not {DescribedTracks.CoversSql} then 'too_short' else 'failed' end,
-                coalesce({JobProgress.Sql}, 0), case when j.state = 'failed' then j.failure_reason end,
-                d.file_name, d.object_key, d.bytes, encode(d.sha256, 'hex'), d.range_start, d.range_end, d.created_at
+                    when d.state = 'accepted' and not {DescribedTracks.CoversSql} then 'too_short' else 'failed' end as status,
+                coalesce({JobProgress.Sql}, 0) as progress, case when j.state = 'failed' then j.failure_reason end as failure,
+                d.file_name, d.object_key as key, d.bytes, encode(d.sha256, 'hex') as sha256, d.range_start as range, d.range_end, d.created_at
             from {DescribedTracks.OfServedSql} left join jobs j on j.id = d.job_id
             where v.id = $1 and d.state <> 'receiving' order by 1, 2
             """,
             [videoId, JobLifecycle.OpenNames],
-            row => new AudioDescription(
-                row.GetString(0),
-                row.GetBoolean(1),
-                row.GetString(2),
-                row.GetDouble(3),
-                row.GetNullable<string>(4),
-                row.GetNullable<string>(5),
-                new(row.GetString(6), row.GetInt64(7), row.GetString(8)),
-                ServedRange.Read(row, 9),
-                row.GetFieldValue<DateTimeOffset>(11)
-            ),
+            row =>
+                row.Map(rows => rows.GetRowParser<AudioDescription>(), nameof(AudioDescription.File)) with
+                {
+                    File = row.Map(rows => rows.GetRowParser<ReferencedObject>()),
+                },
             ct
         );
 

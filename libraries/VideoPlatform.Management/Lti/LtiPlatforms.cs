@@ -32,11 +32,11 @@ public sealed class LtiPlatforms(LifecycleDatabase database)
             $"""
             select {Columns}, (
                 select s.error from lti_scores s join lti_courses c using (group_id)
-                where c.platform_id = p.id and s.error is not null order by s.lease_token desc limit 1)
+                where c.platform_id = p.id and s.error is not null order by s.lease_token desc limit 1) as grade_error
             from lti_platforms p order by id desc
             """,
             [],
-            row => Map(row) with { GradeError = row.GetNullable<string>(10) },
+            row => row.Map(rows => rows.GetRowParser<LtiPlatform>()),
             ct
         );
 
@@ -127,18 +127,5 @@ public sealed class LtiPlatforms(LifecycleDatabase database)
     }
 
     private static LtiPlatform Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetString(1),
-            row.GetString(2),
-            row.GetString(3),
-            row.GetFieldValue<string[]>(4),
-            row.GetString(5),
-            row.GetString(6),
-            row.GetString(7),
-            row.GetNullable<string>(8)
-        )
-        {
-            RefusedDeploymentId = row.GetNullable<string>(9),
-        };
+        row.Map(rows => rows.GetRowParser<LtiPlatform>(), nameof(LtiPlatform.GradeError));
 }

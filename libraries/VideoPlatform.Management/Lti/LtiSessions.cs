@@ -89,8 +89,8 @@ public sealed class LtiSessions(LifecycleDatabase database)
     public Task<LtiSession?> FindAsync(string secret, CancellationToken ct) =>
         database.Source.FirstAsync(
             $"""
-            select u.*, s.hash, i.id, i.is_connected, p.id, c.deployment_id, s.group_id, s.is_instructor, s.link_id, s.line_item,
-                   s.return_url, s.return_data, s.takes_grades
+            select u.*, s.hash, i.id as identity_id, i.is_connected, p.id as platform_id, c.deployment_id, s.group_id, s.is_instructor,
+                   s.link_id, s.line_item, s.return_url as url, s.return_data as data, s.takes_grades
             from lti_sessions s
             join lti_identities i on i.id = s.identity_id
             join (select {UserStore.Columns} from users where disabled_at is null) u on u.id = i.user_id
@@ -122,21 +122,10 @@ public sealed class LtiSessions(LifecycleDatabase database)
         } while (removed == LapseBatch);
     }
 
-    private static LtiSession Map(NpgsqlDataReader row)
-    {
-        var at = row.GetOrdinal("hash");
-        return new(
-            UserStore.Map(row),
-            row.GetFieldValue<byte[]>(at),
-            row.GetGuid(at + 1),
-            row.GetBoolean(at + 2),
-            row.GetGuid(at + 3),
-            row.GetString(at + 4),
-            row.GetGuid(at + 5),
-            row.GetBoolean(at + 6),
-            row.GetNullable<Guid?>(at + 7),
-            row.GetNullable<string>(at + 8),
-            row.GetNullable<string>(at + 9) is { } url ? new(url, row.GetNullable<string>(at + 10), row.GetBoolean(at + 11)) : null
-        );
-    }
+    private static LtiSession Map(NpgsqlDataReader row) =>
+        row.Map(rows => rows.GetRowParser<LtiSession>(), nameof(LtiSession.User), nameof(LtiSession.Return)) with
+        {
+            User = UserStore.Map(row),
+            Return = row["url"] is DBNull ? null : row.Map(rows => rows.GetRowParser<DeepLinkReturn>()),
+        };
 }

@@ -49,23 +49,13 @@ public sealed class LtiUses(LifecycleDatabase database)
     public Task<List<LtiUse>> ListAsync(Guid ownerId, string? state, Guid? below, int most, CancellationToken ct) =>
         database.Source.ListAsync(
             $"""
-            select u.id, u.kind, u.content_id, u.title, n.name, p.name, {State}, c.deployment_id, c.context_id
+            select u.id, u.kind, u.content_id, u.title, n.name as course, p.name as platform, {State} as state, c.deployment_id, c.context_id
             from {Owned}
             join groups n on n.id = u.group_id join lti_courses c on c.group_id = u.group_id join lti_platforms p on p.id = c.platform_id
             where u.owner_id = $1 and ($2::text is null or {State} = $2) and ($3::uuid is null or u.id < $3) order by u.id desc limit $4
             """,
             [ownerId, state, below, most],
-            row => new LtiUse(
-                row.GetGuid(0),
-                row.GetString(1),
-                row.GetString(2),
-                row.GetString(3),
-                row.GetString(4),
-                row.GetString(5),
-                row.GetString(6),
-                row.GetString(7),
-                row.GetString(8)
-            ),
+            row => row.Map(rows => rows.GetRowParser<LtiUse>()),
             ct
         );
 

@@ -67,21 +67,17 @@ public sealed class ReportStore(LifecycleDatabase database)
     /// <summary>Lists open reports, newest first.</summary>
     public Task<List<VideoReport>> ListAsync(Guid? below, int most, CancellationToken ct) =>
         database.Source.ListAsync(
-            $"""
-            select r.id, v.id, v.file_name, v.state, v.owner_id, r.account_id, r.reason, r.created_at, {OwnerFields.Columns}
+            """
+            select r.id, r.video_id, v.title as own_title, v.file_name, v.state, v.owner_id, r.reason, r.created_at,
+                r.account_id as reporter_id
             from reports r join videos v on v.id = r.video_id where $1::uuid is null or r.id < $1 order by r.id desc limit $2
             """,
             [below, most],
-            row => new VideoReport(
-                row.GetGuid(0),
-                row.GetGuid(1),
-                OwnerFields.Read(row, 8).TitleOr(row.GetNullable<string>(2)),
-                VideoLifecycle.Table.Parse(row.GetString(3)),
-                row.GetNullable<Guid?>(4),
-                row.GetNullable<Guid?>(5),
-                row.GetString(6),
-                row.GetFieldValue<DateTimeOffset>(7)
-            ),
+            row =>
+                row.Map(rows => rows.GetRowParser<VideoReport>(), nameof(VideoReport.Title)) with
+                {
+                    Title = OwnerFields.TitleOf(row.GetNullable<string>("own_title"), row.GetNullable<string>("file_name")),
+                },
             ct
         );
 

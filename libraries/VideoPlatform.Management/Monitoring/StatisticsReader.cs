@@ -61,32 +61,26 @@ public sealed class StatisticsReader(LifecycleDatabase database)
             await database.Source.FirstAsync(
                 """
                 select (select count(*) from dead_letters d where not exists (
-                    select from restorable_videos r where r.video_id = d.video_id)),
+                    select from restorable_videos r where r.video_id = d.video_id)) as dead_letters,
                     (select coalesce(avg(extract(epoch from started_at - created_at)), 0)::float8
-                        from jobs j where started_at > now() - $1 and not is_idle),
-                    ended.seconds, ended.completed, ended.failed, pool.known, pool.healthy,
-                    (select count(*) from streams where status = 'FAILED' and ended_at > now() - interval '1 hour'), now()
+                        from jobs j where started_at > now() - $1 and not is_idle) as average_wait_seconds,
+                    ended.*, pool.*, now() as at,
+                    (select count(*) from streams where status = 'FAILED' and ended_at > now() - interval '1 hour') as failed_streams
                 from (
                     select coalesce(avg(extract(epoch from finished_at - started_at)) filter (where state = 'completed'),
-                        0)::float8 as seconds,
-                        count(*) filter (where state = 'completed') as completed, count(*) filter (where state = 'failed') as failed
+                        0)::float8 as average_process_seconds,
+                        count(*) filter (where state = 'completed') as completed_lately,
+                        count(*) filter (where state = 'failed') as failed_lately
                     from jobs j where finished_at > now() - $1 and not is_idle) ended, (
-                    select count(*) as known, count(*) filter (where last_seen >= now() - $3) as healthy
+                    select count(*) as workers, count(*) filter (where last_seen >= now() - $3) as healthy_workers
                     from workers where last_seen > now() - $2) pool
                 """,
                 [_lately, WorkerRegistry.ForgottenAfter, WorkerRegistry.OfflineAfter],
-                row => new PlatformStatistics(
-                    jobs.ToDictionary(),
-                    row.GetInt64(0),
-                    row.GetDouble(1),
-                    row.GetDouble(2),
-                    row.GetInt64(3),
-                    row.GetInt64(4),
-                    row.GetInt64(5),
-                    row.GetInt64(6),
-                    row.GetInt64(7),
-                    row.GetFieldValue<DateTimeOffset>(8)
-                ),
+                row =>
+                    row.Map(rows => rows.GetRowParser<PlatformStatistics>(), nameof(PlatformStatistics.Jobs)) with
+                    {
+                        Jobs = jobs.ToDictionary(),
+                    },
                 ct
             )
         )!;

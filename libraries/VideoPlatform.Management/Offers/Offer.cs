@@ -47,29 +47,19 @@ public sealed record Offer(
 {
     internal const string Columns = """
         o.id, o.group_id, o.video_id, o.playlist_id, o.channel_id, o.email, o.role, o.created_by,
-        (select role = 'admin' from users where id = o.created_by), o.salt, o.created_at, o.expires_at, o.mail,
+        (select role = 'admin' from users where id = o.created_by) as is_by_admin, o.salt, o.created_at, o.expires_at, o.mail,
         coalesce((select name from groups where id = o.group_id), (select coalesce(title, file_name) from videos where id = o.video_id),
-            (select title from playlists where id = o.playlist_id), (select title from channels where id = o.channel_id), ''),
+            (select title from playlists where id = o.playlist_id), (select title from channels where id = o.channel_id), '') as title,
         o.listed_name, o.joins_as_viewer
         """;
 
     internal static Offer Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            !row.IsDBNull(1) ? OfferTarget.Group(row.GetGuid(1))
-                : !row.IsDBNull(2) ? OfferTarget.Video(row.GetGuid(2))
-                : !row.IsDBNull(3) ? OfferTarget.Playlist(row.GetGuid(3))
-                : OfferTarget.Channel(row.GetString(4)),
-            row.GetString(5),
-            row.GetString(6),
-            row.GetGuid(7),
-            row.GetBoolean(8),
-            row.GetGuid(9),
-            row.GetFieldValue<DateTimeOffset>(10),
-            row.GetFieldValue<DateTimeOffset>(11),
-            row.GetString(12),
-            row.GetString(13),
-            row.GetNullable<string>(14),
-            row.GetBoolean(15)
-        );
+        row.Map(rows => rows.GetRowParser<Offer>(), nameof(Offer.Target)) with
+        {
+            Target =
+                row["group_id"] is Guid group ? OfferTarget.Group(group)
+                : row["video_id"] is Guid video ? OfferTarget.Video(video)
+                : row["playlist_id"] is Guid playlist ? OfferTarget.Playlist(playlist)
+                : OfferTarget.Channel((string)row["channel_id"]),
+        };
 }

@@ -15,7 +15,7 @@ public sealed class PlaylistStore(LifecycleDatabase database)
                 lateral (select owner_id, state from videos where id = i.id offset 0) v
                 where v.state = any($1) and (v.owner_id = l.owner_id
                     or v.owner_id = (select added_by from playlist_entries where playlist_id = l.id and video_id = i.id))
-                order by i.place),
+                order by i.place) as visible_ids,
             l.created_at, l.updated_at
         from playlists l join users u on u.id = l.owner_id and u.closed_at is null
         """;
@@ -183,16 +183,5 @@ public sealed class PlaylistStore(LifecycleDatabase database)
             ct
         );
 
-    private static VideoPlaylist Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetGuid(1),
-            row.GetString(2),
-            row.GetString(3),
-            VisibilityNames.Of(row.GetString(4)),
-            row.GetFieldValue<Guid[]>(5),
-            row.GetFieldValue<Guid[]>(6),
-            row.GetFieldValue<DateTimeOffset>(7),
-            row.GetFieldValue<DateTimeOffset>(8)
-        );
+    private static VideoPlaylist Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<VideoPlaylist>());
 }

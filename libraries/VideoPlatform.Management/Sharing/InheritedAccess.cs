@@ -17,8 +17,9 @@ public sealed class InheritedAccess(LifecycleDatabase database)
                 union all
                 select 'channel', null, c.id, c.title, c.visibility, c.owner_id
                 from channel_videos v join channels c on c.id = v.channel_id where v.video_id = $1::uuid)
-            select p.kind, coalesce(p.channel_id, p.playlist_id::text), p.title, p.visibility, p.owner_id = $2, g.people, g.groups, s.links,
-                array_remove(coalesce(g.names[1:$4], '{}'), null), count(*) over ()::int
+            select p.kind, coalesce(p.channel_id, p.playlist_id::text) as id, p.title, p.visibility, p.owner_id = $2 as same_owner,
+                g.people, g.groups, s.links as share_links, array_remove(coalesce(g.names[1:$4], '{}'), null) as names,
+                count(*) over ()::int as total
             from parents p,
                 lateral (
                     select count(u.id)::int as people, count(r.id)::int as groups,
@@ -33,22 +34,9 @@ public sealed class InheritedAccess(LifecycleDatabase database)
             order by 5, 1, 3, 2 limit $5
             """,
             [video.Id, video.OwnerId, video.Visibility == Visibility.Unlisted, MaxNames, MaxListed],
-            row => (Parent: Map(row), Total: row.GetInt32(9)),
+            row => (Parent: row.Map(rows => rows.GetRowParser<SharedThrough>()), Total: row.GetNullable<int>("total")),
             ct
         );
         return (rows.ConvertAll(row => row.Parent), rows.FirstOrDefault().Total);
     }
-
-    private static SharedThrough Map(NpgsqlDataReader row) =>
-        new(
-            row.GetString(0),
-            row.GetString(1),
-            row.GetString(2),
-            row.GetString(3),
-            row.GetBoolean(4),
-            row.GetInt32(5),
-            row.GetInt32(6),
-            row.GetInt32(7),
-            row.GetFieldValue<string[]>(8)
-        );
 }

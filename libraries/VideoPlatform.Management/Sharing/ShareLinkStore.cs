@@ -139,18 +139,5 @@ public sealed class ShareLinkStore(LifecycleDatabase database)
     public Task ReplaceKeyAsync(Guid id, byte[] publicKey, CancellationToken ct) =>
         database.Source.ExecuteAsync("update signing_keys set public_key = $2 where id = $1", [id, publicKey], ct);
 
-    private static ShareLink Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetGuid(1),
-            row.GetString(2),
-            row.GetFieldValue<byte[]>(3),
-            row.GetNullable<Guid?>(4),
-            row.GetNullable<Guid?>(5),
-            row.GetFieldValue<byte[]>(6),
-            row.GetNullable<string>(7),
-            row.GetFieldValue<DateTimeOffset>(8),
-            row.GetFieldValue<DateTimeOffset>(9),
-            row.GetNullable<string>(10)
-        );
+    private static ShareLink Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<ShareLink>());
 }

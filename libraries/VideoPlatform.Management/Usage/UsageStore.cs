@@ -34,9 +34,10 @@ public sealed class UsageStore(LifecycleDatabase database)
         """;
 
     private const string Sums = """
-        sum(source)::bigint as source, sum(renditions)::bigint as renditions, sum(outputs)::bigint as outputs, sum(live)::bigint as live,
-        coalesce(sum(source + renditions + outputs + live), 0)::bigint as total, sum(deleted)::bigint as deleted,
-        sum(exempt)::bigint as exempt
+        coalesce(sum(source), 0)::bigint as source, coalesce(sum(renditions), 0)::bigint as renditions,
+        coalesce(sum(outputs), 0)::bigint as outputs, coalesce(sum(live), 0)::bigint as live,
+        coalesce(sum(source + renditions + outputs + live), 0)::bigint as total,
+        coalesce(sum(deleted), 0)::bigint as deleted, coalesce(sum(exempt), 0)::bigint as exempt
         """;
 
     private const string DefaultQuota = $"(select bytes from storage_quotas where owner_id = {StorageQuotas.NoOwner})";
@@ -58,13 +59,13 @@ public sealed class UsageStore(LifecycleDatabase database)
             with accounts as (
                 select {Sums}, u.id, u.email from users u left join {Parts} on parts.owner_id = u.id
                 where $1::uuid is null or u.id = $1 group by u.id)
-            select a.*, coalesce(q.bytes, {DefaultQuota}, 0), q.bytes is not null
+            select a.*, coalesce(q.bytes, {DefaultQuota}, 0) as quota, q.bytes is not null as has_own_quota
             from accounts a left join storage_quotas q on q.owner_id = a.id
             where $2::uuid is null or (a.total, a.id) < (select total, id from accounts where id = $2)
             order by a.total desc, a.id desc limit $3
             """,
             [ownerId, after, most],
-            row => new AccountUsage(row.GetGuid(7), row.GetString(8), Map(row), row.GetInt64(9), row.GetBoolean(10)),
+            row => row.Map(rows => rows.GetRowParser<AccountUsage>(), nameof(AccountUsage.Bytes)) with { Bytes = Map(row) },
             ct
         );
 
@@ -99,16 +100,5 @@ public sealed class UsageStore(LifecycleDatabase database)
         return true;
     }
 
-    private static UsedBytes Map(NpgsqlDataReader row) =>
-        new(
-            row.GetNullable<long>(0),
-            row.GetNullable<long>(1),
-            row.GetNullable<long>(2),
-            row.GetNullable<long>(3),
-            row.GetInt64(4),
-            row.GetNullable<long>(5)
-        )
-        {
-            Exempt = row.GetNullable<long>(6),
-        };
+    private static UsedBytes Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<UsedBytes>());
 }

@@ -35,7 +35,7 @@ internal sealed partial class VideoListSql
                 select chosen.*, row_number() over () as place from (
                     select s.video_id, {Key} as key from found s where {After(after, "s", "s.video_id")}
                     order by {Order("s", "s.video_id")} limit {most}) chosen)
-            select {VideoStore.Columns}, page.key, (select count(*) from found) {VideoStore.Tables}
+            select {VideoStore.Columns}, page.key, (select count(*) from found) as matches {VideoStore.Tables}
             join page on page.video_id = v.id order by page.place
             """;
     }

@@ -52,7 +52,8 @@ internal sealed partial class VideoListSql
                     join lateral (select words from video_words where video_id = s.video_id offset 0) w on true
                     where {Conditions()} and {IsOnlySpoken()} order by {OrderOf("s")} limit {(Spoken.NeedsPassages ? TrackWindow : most)}) s
                 where {HasPassages()} limit {most})
-            select {VideoStore.Columns}, page.key, 0::bigint {VideoStore.Tables} join page on page.video_id = v.id order by page.place
+            select {VideoStore.Columns}, page.key, 0::bigint as matches {VideoStore.Tables}
+            join page on page.video_id = v.id order by page.place
             """;
 
         string OrderOf(string alias) => isRanked ? $"{alias}.video_id desc" : Order(alias, $"{alias}.video_id");

@@ -127,8 +127,8 @@ public sealed partial class VideoLists(LifecycleDatabase database)
             sql.Parameters,
             row =>
                 (
-                    Listed: new ListedVideo(VideoStore.Map(row), VideoPosition.Of(row.GetGuid(0), row.GetValue(VideoStore.ColumnCount))),
-                    Matches: row.GetInt64(VideoStore.ColumnCount + 1)
+                    Listed: new ListedVideo(VideoStore.Map(row), VideoPosition.Of(row.GetGuid(0), row["key"])),
+                    Matches: row.GetNullable<long>("matches")
                 ),
             ct
         );

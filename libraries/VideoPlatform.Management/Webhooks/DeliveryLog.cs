@@ -38,7 +38,8 @@ public sealed class DeliveryLog(LifecycleDatabase database, WebhookSignal signal
 
     private const string Select = """
         select d.id, d.webhook_id, d.event, d.state, d.attempts, d.created_at,
-            case when d.state = 'pending' and (d.lease_until is null or d.lease_until < now()) then d.due end, d.ended_at, a.status, a.error
+            case when d.state = 'pending' and (d.lease_until is null or d.lease_until < now()) then d.due end as next_attempt_at,
+            d.ended_at, a.status, a.error
         from webhook_deliveries d left join lateral (
             select status, error from webhook_attempts where delivery_id = d.id order by lease_token desc limit 1) a on true
         """;
@@ -183,17 +184,5 @@ public sealed class DeliveryLog(LifecycleDatabase database, WebhookSignal signal
         return all;
     }
 
-    private static Delivery Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetGuid(1),
-            row.GetString(2),
-            DeliveryLifecycle.Table.Parse(row.GetString(3)),
-            row.GetInt32(4),
-            row.GetFieldValue<DateTimeOffset>(5),
-            row.GetNullable<DateTimeOffset?>(6),
-            row.GetNullable<DateTimeOffset?>(7),
-            row.GetNullable<int?>(8),
-            row.GetNullable<string>(9)
-        );
+    private static Delivery Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<Delivery>());
 }

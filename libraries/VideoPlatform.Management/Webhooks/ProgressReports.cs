@@ -68,8 +68,8 @@ public sealed class ProgressReports(LifecycleDatabase database, WebhookSignal si
     private static Task<List<Report>> ReportsAsync(NpgsqlConnection connection, CancellationToken ct) =>
         connection.ListAsync(
             $"""
-            select {JobEventRow.Columns}, now(), w.id, d.id, d.progress, d.state = 'pending', d.tried,
-                coalesce(j.trace_parent, v.trace_parent)
+            select {JobEventRow.Columns}, now() as at, w.id as webhook_id, coalesce(j.trace_parent, v.trace_parent) as trace_parent,
+                d.id as last_id, d.progress as last_progress, d.state = 'pending', d.tried
             from jobs j join videos v on v.id = j.video_id join webhooks w on w.owner_id = v.owner_id and {WebhookOutbox.Listens}
             left join lateral (
                 select l.id, l.progress, l.state, l.lease_until, exists (select from webhook_attempts a where a.delivery_id = l.id) as tried
@@ -136,15 +136,16 @@ public sealed class ProgressReports(LifecycleDatabase database, WebhookSignal si
 
     private static Report Map(NpgsqlDataReader row)
     {
-        const int First = JobEventRow.Count;
-        var last = row.IsDBNull(First + 2)
-            ? null
-            : new LastReport(row.GetGuid(First + 2), row.GetFloat(First + 3), row.GetBoolean(First + 4), row.GetBoolean(First + 5));
-        return new(JobEventRow.Map(row), row.GetDateTime(First), row.GetGuid(First + 1), last, row.GetNullable<string>(First + 6));
+        var at = row.GetOrdinal("last_id");
+        return row.Map(rows => rows.GetRowParser<Report>(), nameof(Report.Job), nameof(Report.Last)) with
+        {
+            Job = JobEventRow.Map(row),
+            Last = row.IsDBNull(at) ? null : new(row.GetGuid(at), row.GetFloat(at + 1), row.GetBoolean(at + 2), row.GetBoolean(at + 3)),
+        };
     }
 
     /// <param name="Last">The webhook's latest progress delivery for this job, or <see langword="null"/> if there is none.</param>
-    private sealed record Report(JobEventData Job, DateTime At, Guid WebhookId, LastReport? Last, string? TraceParent);
+    internal sealed record Report(JobEventData Job, DateTime At, Guid WebhookId, LastReport? Last, string? TraceParent);
 
-    private sealed record LastReport(Guid Id, float Progress, bool IsPending, bool IsTried);
+    internal sealed record LastReport(Guid Id, float Progress, bool IsPending, bool IsTried);
 }
