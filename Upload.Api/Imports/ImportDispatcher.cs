@@ -5,8 +5,8 @@ namespace Upload.Api.Imports;
 
 internal sealed class ImportSignal : Signal;
 
-/// <summary>Runs due imports on this replica, and records how each attempt ended. At shutdown it releases them.</summary>
-internal sealed partial class ImportDispatcher(
+/// <summary>Runs due imports on this replica. One account gets at most half of its slots.</summary>
+internal sealed class ImportDispatcher(
     ImportLeases leases,
     ImportTransfer transfer,
     ImportSignal signal,
@@ -14,123 +14,68 @@ internal sealed partial class ImportDispatcher(
     IOptions<ImportOptions> options,
     TimeProvider time,
     ILogger<ImportDispatcher> logger
-) : BackgroundService
+) : DueWork<ClaimedImport>("Import", pace, time, logger, signal)
 {
-    private static readonly TimeSpan _poll = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan _recordWithin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan _afterOutage = TimeSpan.FromSeconds(15);
 
-    private readonly List<(Guid OwnerId, Task Attempt)> _running = [];
+    protected override int Slots => options.Value.MaxConcurrent;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override LogLevel FailureLevel => LogLevel.Information;
+
+    protected override string UnexpectedFailure => "The file could not be stored.";
+
+    /// <summary>The first delay. Only the row knows the attempts since the last progress, so its SQL doubles it and gives up.</summary>
+    protected override TimeSpan? DelayAfter(int attempt) => TimeSpan.FromSeconds(options.Value.RetrySeconds);
+
+    protected override Task<bool> KeepsPollingAsync(CancellationToken ct) => leases.HasOpenAsync(ct);
+
+    protected override async Task<IReadOnlyList<ClaimedImport>> ClaimAsync(
+        IEnumerable<ClaimedImport> running,
+        int free,
+        CancellationToken ct
+    )
     {
-        while (options.Value.MaxConcurrent > 0 && !stoppingToken.IsCancellationRequested)
-        {
-            var wait = await PassAsync(stoppingToken);
-            using var waiting = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
-            await Task.WhenAny(_running.Select(each => each.Attempt).Append(signal.WaitAsync(wait, waiting.Token)));
-            await waiting.CancelAsync();
-        }
-
-        await Task.WhenAll(_running.Select(each => each.Attempt));
+        Guid[] busyOwners = [.. running.CountBy(each => each.OwnerId).Where(owner => 2 * owner.Value >= Slots).Select(owner => owner.Key)];
+        return await leases.HasOpenAsync(ct) && await leases.ClaimAsync(busyOwners, ct) is { } import ? [import] : [];
     }
 
-    /// <returns>The time until the next pass, unless an import is created or ends first.</returns>
-    private async Task<TimeSpan> PassAsync(CancellationToken ct)
-    {
-        _running.RemoveAll(each => each.Attempt.IsCompleted);
-        try
-        {
-            if (!await leases.HasOpenAsync(ct))
-            {
-                return pace.UntilNext(_poll);
-            }
-
-            while (_running.Count < options.Value.MaxConcurrent && await leases.ClaimAsync(BusyOwners(), ct) is { } import)
-            {
-                _running.Add((import.OwnerId, AttemptAsync(import, ct)));
-            }
-        }
-        catch (OperationCanceledException) when (ct.IsCancellationRequested)
-        {
-            // Shutdown.
-        }
-        catch (Exception exception)
-        {
-            Log.NotClaimed(logger, exception.Message);
-        }
-
-        return _poll;
-    }
-
-    private Guid[] BusyOwners() =>
-        [
-            .. _running
-                .CountBy(each => each.OwnerId)
-                .Where(owner => 2 * owner.Value >= options.Value.MaxConcurrent)
-                .Select(owner => owner.Key),
-        ];
-
-    private async Task AttemptAsync(ClaimedImport import, CancellationToken ct)
+    protected override async Task<AttemptOutcome> AttemptAsync(ClaimedImport item, long claimedAt, CancellationToken ct)
     {
         try
         {
-            await transfer.RunAsync(import, ct);
+            await transfer.RunAsync(item, ct);
+            return new(AttemptEnd.Done);
         }
-        catch (Exception failure)
+        catch (Exception failure) when (OutcomeOf(failure) is { } outcome)
         {
-            using CancellationTokenSource within = new(_recordWithin, time);
-            try
-            {
-                await RecordAsync(import, failure, within.Token);
-            }
-            catch (Exception exception)
-            {
-                Log.NotRecorded(logger, import.Id, exception.Message);
-            }
+            return outcome;
         }
     }
 
-    private Task RecordAsync(ClaimedImport import, Exception failure, CancellationToken ct)
-    {
-        var isOutage = Outages.IsOutage(failure);
-        var delay = TimeSpan.FromSeconds(options.Value.RetrySeconds);
-        if (
-            !isOutage
-            && failure
-                is not (ImportException or BodyException or StorageQuotaException or QuotaExceededException or OperationCanceledException)
-        )
-        {
-            Log.Broke(logger, failure, import.Id);
-            return leases.RetryAsync(import, "The file could not be stored.", delay, ct);
-        }
+    protected override Task ReleaseAsync(ClaimedImport item, TimeSpan delay, CancellationToken ct) => leases.ReleaseAsync(item, delay, ct);
 
-        Log.Stopped(logger, import.Id, failure.Message);
-        return failure switch
+    /// <summary>A transfer records its own success.</summary>
+    protected override async Task RecordAsync(IReadOnlyList<(ClaimedImport Item, AttemptOutcome Outcome)> ended, CancellationToken ct)
+    {
+        foreach (var (import, outcome) in ended.Where(each => each.Outcome.End != AttemptEnd.Done))
         {
-            ImportException { IsPermanent: false } => leases.RetryAsync(import, failure.Message, delay, ct),
-            ImportException or StorageQuotaException or QuotaExceededException => leases.FailAsync(import, failure.Message, ct),
-            BodyException => leases.FailAsync(
-                import,
-                $"{failure.Message} Use the address of the video file itself. {CloudLinks.Advice}",
-                ct
-            ),
-            _ => leases.ReleaseAsync(import, isOutage ? _afterOutage : TimeSpan.Zero, ct),
+            await (
+                outcome.RetryAfter is { } delay
+                    ? leases.RetryAsync(import, outcome.Reason!, delay, ct)
+                    : leases.FailAsync(import, outcome.Reason!, ct)
+            );
+        }
+    }
+
+    /// <returns>Null if the failure is unexpected.</returns>
+    private static AttemptOutcome? OutcomeOf(Exception failure) =>
+        failure switch
+        {
+            ImportException { IsPermanent: false } => new(AttemptEnd.Retry, failure.Message),
+            ImportException or StorageQuotaException or QuotaExceededException => new(AttemptEnd.GivenUp, failure.Message),
+            BodyException => new(AttemptEnd.GivenUp, $"{failure.Message} Use the address of the video file itself. {CloudLinks.Advice}"),
+            _ when Outages.IsOutage(failure) => new(AttemptEnd.Released, failure.Message) { Delay = _afterOutage },
+            OperationCanceledException => new(AttemptEnd.Released),
+            _ => null,
         };
-    }
-
-    private static partial class Log
-    {
-        [LoggerMessage(LogLevel.Warning, "Imports cannot be claimed: {Reason}")]
-        public static partial void NotClaimed(ILogger logger, string reason);
-
-        [LoggerMessage(LogLevel.Information, "An attempt of import {ImportId} has stopped: {Reason}")]
-        public static partial void Stopped(ILogger logger, Guid importId, string reason);
-
-        [LoggerMessage(LogLevel.Error, "An attempt of import {ImportId} failed unexpectedly")]
-        public static partial void Broke(ILogger logger, Exception exception, Guid importId);
-
-        [LoggerMessage(LogLevel.Warning, "The end of an attempt of import {ImportId} was not recorded; its lease will expire: {Reason}")]
-        public static partial void NotRecorded(ILogger logger, Guid importId, string reason);
-    }
 }

@@ -10,7 +10,7 @@ public sealed record ImportCopy(string S3UploadId, int PartBytes, string? Valida
 
 /// <param name="Token">Fences every write, including those to the video's upload.</param>
 /// <param name="Copy">What an earlier attempt has begun.</param>
-public sealed record ClaimedImport(Guid Id, Guid OwnerId, Guid VideoId, long Token, byte[] Url, ImportCopy? Copy);
+public sealed record ClaimedImport(Guid Id, Guid OwnerId, Guid VideoId, long Token, byte[] Url, ImportCopy? Copy, int Attempt) : IDueItem;
 
 /// <summary>Hands imports to replicas, one attempt at a time.</summary>
 public sealed class ImportLeases(LifecycleDatabase database, Quotas quotas, IOptions<LeaseOptions> leases)
@@ -183,7 +183,8 @@ public sealed class ImportLeases(LifecycleDatabase database, Quotas quotas, IOpt
                 due.VideoId,
                 row.GetInt64(1),
                 row.GetFieldValue<byte[]>(2),
-                row.IsDBNull(3) ? null : new(row.GetString(3), row.GetInt32(4), row.GetNullable<string>(5), row.GetNullable<long?>(6))
+                row.IsDBNull(3) ? null : new(row.GetString(3), row.GetInt32(4), row.GetNullable<string>(5), row.GetNullable<long?>(6)),
+                due.Attempts + 1
             ),
             ct
         );

@@ -4,6 +4,12 @@ using Microsoft.Extensions.Logging;
 
 namespace VideoPlatform.Data;
 
+public interface IRepeatedPass
+{
+    /// <summary>Runs one pass now, whatever the interval.</summary>
+    Task PassAsync(CancellationToken ct);
+}
+
 /// <summary>
 /// Repeats a small maintenance pass. Exceptions are logged and the next pass runs: an exception that escaped would stop the host. All
 /// replicas run the same passes, and row locks prevent conflicts.
@@ -17,9 +23,8 @@ public sealed partial class PeriodicService(
     Func<CancellationToken, Task> pass,
     TimeProvider time,
     ILogger<PeriodicService> logger
-) : BackgroundService
+) : BackgroundService, IRepeatedPass
 {
-    /// <summary>Runs one pass now, whatever the interval.</summary>
     public Task PassAsync(CancellationToken ct) => pass(ct);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)

@@ -53,8 +53,12 @@ public sealed record AccountLink(
 }
 
 /// <summary>A link with its token, which exists only in memory. Not a record, so that it cannot print itself into a log.</summary>
-public sealed class IssuedLink(AccountLink link, string token)
+public sealed class IssuedLink(AccountLink link, string token) : IDueItem
 {
+    public Guid Id => link.Id;
+
+    public int Attempt { get; init; }
+
     public AccountLink Link => link;
 
     public string Token => token;

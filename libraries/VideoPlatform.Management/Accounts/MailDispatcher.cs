@@ -6,43 +6,30 @@ using VideoPlatform.ServiceDefaults.Languages;
 namespace VideoPlatform.Management.Accounts;
 
 /// <summary>Sends the outbox's mails. Retries each until its link expires, unless the server refuses the recipient permanently.</summary>
-public sealed partial class MailDispatcher(
+public sealed class MailDispatcher(
     MailOutbox outbox,
-    IOptions<MailOptions> options,
     IOptions<AccountOptions> accounts,
     MailSender sender,
     SiteStore site,
     LanguageStore languages,
+    PollPace pace,
+    TimeProvider time,
     ILogger<MailDispatcher> logger
-)
+) : Mailer<IssuedLink>("Mail for link", sender, pace, time, logger)
 {
-    private static readonly TimeSpan _sendWithin = MailOutbox.Lease / 4;
+    protected override TimeSpan? DelayAfter(int attempt) => Doubling(attempt, firstSeconds: 10, maxSeconds: 640);
 
-    public bool IsEnabled => options.Value.IsEnabled;
+    protected override Task<IssuedLink?> ClaimAsync(CancellationToken ct) => outbox.ClaimAsync(ct);
 
-    public async Task PassAsync(CancellationToken ct)
+    protected override async Task<AttemptOutcome> AttemptAsync(IssuedLink item, long claimedAt, CancellationToken ct)
     {
-        while (IsEnabled && await outbox.ClaimAsync(ct) is { } issued)
-        {
-            var language = SiteLanguages.Find(await languages.FindForMailAsync(issued.Link.Id, ct)) ?? SiteLanguages.English;
-            var message = LinkMessage.Create(issued, accounts.Value.PublicUrl, await site.GetAsync(ct), language);
-            var failure = await sender.SendAsync(issued.Link.Email, message, _sendWithin, ct);
-            var error = failure?.Reason.Replace(issued.Token, "..."); // a spam filter's refusal can quote the link
-            var retries = failure is { IsPermanent: false };
-            if (error is not null)
-            {
-                Log.Failed(logger, issued.Link.Id, retries, error);
-            }
-
-            await outbox.FinishAsync(issued, error, retries, ct);
-        }
+        var language = SiteLanguages.Find(await languages.FindForMailAsync(item.Id, ct)) ?? SiteLanguages.English;
+        var message = LinkMessage.Create(item, accounts.Value.PublicUrl, await site.GetAsync(ct), language);
+        return await SendAsync(item.Link.Email, message, item.Token, ct);
     }
 
-    private static partial class Log
-    {
-        [LoggerMessage(LogLevel.Warning, "The mail for link {LinkId} was not sent (retry: {Retries}): {Reason}")]
-        public static partial void Failed(ILogger logger, Guid linkId, bool retries, string reason);
-    }
+    protected override Task FinishAsync(IssuedLink mail, AttemptOutcome outcome, CancellationToken ct) =>
+        outbox.FinishAsync(mail, outcome, ct);
 }
 
 internal static class MailServices
@@ -60,11 +47,6 @@ internal static class MailServices
                     mail.IsEnabled || accounts.Value is not { HasDomains: true, PasswordLogin: true, Registration: RegistrationMode.Open },
                 "Open registration with Accounts:EmailDomains needs Mail:Host, to verify addresses."
             );
-        return services
-            .AddSingleton<MailOutbox>()
-            .AddSingleton<MailTokens>()
-            .AddSingleton<MailSender>()
-            .AddSingleton<MailDispatcher>()
-            .AddPeriodicService<MailDispatcher>("mail", TimeSpan.FromSeconds(2), (mail, ct) => mail.PassAsync(ct), mail => mail.IsEnabled);
+        return services.AddSingleton<MailOutbox>().AddSingleton<MailTokens>().AddSingleton<MailSender>().AddHostedService<MailDispatcher>();
     }
 }

@@ -10,17 +10,12 @@ internal static class LtiApi
         services.AddSingleton<LtiPlatforms>().AddSingleton<LtiCodes>().AddSingleton<LtiKeyStore>().AddSingleton<LtiIdentities>();
         services.AddSingleton<LtiSessions>().AddSingleton<LtiLinks>().AddSingleton<LtiUses>().AddSingleton<LtiScores>();
         services.AddSingleton<LmsHttp>().AddSingleton<LmsKeys>().AddSingleton<ToolKey>().AddSingleton<LaunchVerifier>();
-        services.AddSingleton<DynamicRegistration>().AddSingleton<GradeDispatcher>().AddSingleton<LinkedContent>();
-        services.AddSingleton<LmsTokens>().AddSingleton<Gradebook>().AddSingleton<LtiApprovalOutbox>().AddSingleton<LtiApprovalMailer>();
+        services.AddSingleton<DynamicRegistration>().AddSingleton<LinkedContent>();
+        services.AddSingleton<LmsTokens>().AddSingleton<Gradebook>().AddSingleton<LtiApprovalOutbox>();
         return services
             .AddBodies(LtiJson.Default)
-            .AddPeriodicService<GradeDispatcher>("grades", TimeSpan.FromSeconds(2), (grades, ct) => grades.PassAsync(ct))
-            .AddPeriodicService<LtiApprovalMailer>(
-                "mail about courses",
-                TimeSpan.FromSeconds(30),
-                (mail, ct) => mail.PassAsync(ct),
-                mail => mail.IsEnabled
-            )
+            .AddHostedService<GradeDispatcher>()
+            .AddHostedService<LtiApprovalMailer>()
             .AddPeriodicService<ToolKey>("renewal of the LTI key", TimeSpan.FromMinutes(1), (key, ct) => key.RenewAsync(ct))
             .AddPeriodicService<LtiSessions>("cleanup of launches", TimeSpan.FromMinutes(10), (store, ct) => store.DeleteLapsedAsync(ct));
     }

@@ -8,40 +8,47 @@ using VideoPlatform.ServiceDefaults.Languages;
 namespace VideoPlatform.Management.Lti;
 
 /// <summary>Tells owners that a course waits for their approval, at most once a day.</summary>
-public sealed partial class LtiApprovalMailer(
+public sealed class LtiApprovalMailer(
     LtiApprovalOutbox outbox,
     MailSender sender,
     SiteStore site,
     RateBuckets buckets,
-    IOptions<MailOptions> mail,
     IOptions<AccountOptions> accounts,
+    PollPace pace,
+    TimeProvider time,
     ILogger<LtiApprovalMailer> logger
-)
+) : Mailer<ClaimedApproval>("Mail for a course's request", sender, pace, time, logger)
 {
+    /// <summary>About three days.</summary>
+    private const int MaxRetries = 80;
+
     private static readonly RateLimit _perOwner = new("approval", 1.0 / TimeSpan.SecondsPerDay, 1);
 
-    public bool IsEnabled => mail.Value.IsEnabled;
+    protected override TimeSpan Poll => TimeSpan.FromSeconds(30);
 
-    public async Task PassAsync(CancellationToken ct)
+    protected override TimeSpan? DelayAfter(int attempt) =>
+        attempt > MaxRetries ? null : Doubling(attempt, firstSeconds: 120, maxSeconds: 3600);
+
+    protected override Task<ClaimedApproval?> ClaimAsync(CancellationToken ct) => outbox.ClaimAsync(ct);
+
+    protected override async Task<AttemptOutcome> AttemptAsync(ClaimedApproval item, long claimedAt, CancellationToken ct)
     {
-        while (IsEnabled && await outbox.ClaimAsync(ct) is { } claimed)
+        var key = $"approval {item.OwnerId}";
+        if (!(await buckets.TakeAsync(key, _perOwner, ct)).Admitted)
         {
-            var key = $"approval {claimed.OwnerId}";
-            if (!(await buckets.TakeAsync(key, _perOwner, ct)).Admitted)
-            {
-                continue;
-            }
-
-            var message = Write(await site.GetAsync(ct), SiteLanguages.Find(claimed.Language) ?? SiteLanguages.English);
-            var failure = await sender.SendAsync(claimed.Email, message, MailOutbox.Lease / 4, ct);
-            if (failure is not null)
-            {
-                Log.Failed(logger, claimed.UseId, !failure.IsPermanent, failure.Reason);
-            }
-
-            await (failure is { IsPermanent: false } ? buckets.ReturnAsync(key, _perOwner, ct) : outbox.FinishAsync(claimed, ct));
+            return new(AttemptEnd.Retry);
         }
+
+        var message = Write(await site.GetAsync(ct), SiteLanguages.Find(item.Language) ?? SiteLanguages.English);
+        var outcome = await SendAsync(item.Email, message, token: null, ct);
+        await (outcome.End == AttemptEnd.Retry ? buckets.ReturnAsync(key, _perOwner, ct) : Task.CompletedTask);
+        return outcome;
     }
+
+    protected override Task FinishAsync(ClaimedApproval mail, AttemptOutcome outcome, CancellationToken ct) =>
+        outcome.End == AttemptEnd.Retry || (outcome.End == AttemptEnd.GivenUp && mail.Attempt > MaxRetries)
+            ? outbox.RetryAsync(mail, outcome.RetryAfter, ct)
+            : outbox.FinishAsync(mail, ct);
 
     /// <summary>Names no course, because any instructor can choose that text.</summary>
     private (string Subject, string Text) Write(SiteSettings settings, Language language)
@@ -52,11 +59,5 @@ public sealed partial class LtiApprovalMailer(
             language.Say("A course is waiting for your approval at {0}", settings.Name ?? new Uri(url).Host),
             $"{request}\n\n{url}/account/courses{LinkMessage.SignatureOf(settings, language)}"
         );
-    }
-
-    private static partial class Log
-    {
-        [LoggerMessage(LogLevel.Warning, "The mail for a course's request {UseId} was not sent (retry: {Retries}): {Reason}")]
-        public static partial void Failed(ILogger logger, Guid useId, bool retries, string reason);
     }
 }

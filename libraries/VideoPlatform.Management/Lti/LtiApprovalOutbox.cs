@@ -1,16 +1,13 @@
 using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Mail;
 
 namespace VideoPlatform.Management.Lti;
 
-public sealed record ClaimedApproval(Guid UseId, Guid OwnerId, string Email, string? Language);
+public sealed record ClaimedApproval(Guid Id, Guid OwnerId, string Email, string? Language, int Attempt) : IDueItem;
 
 /// <summary>Hands out the courses that wait for an owner who has had no mail about them. Launches' accounts have no address.</summary>
 public sealed class LtiApprovalOutbox(LifecycleDatabase database)
 {
-    /// <summary>About three days.</summary>
-    private const int MaxAttempts = 80;
-
-    /// <summary>The lease is also the delay of a retry: it doubles, up to an hour.</summary>
     public Task<ClaimedApproval?> ClaimAsync(CancellationToken ct) =>
         database.Source.FirstAsync(
             $"""
@@ -20,12 +17,19 @@ public sealed class LtiApprovalOutbox(LifecycleDatabase database)
                 where d.mail_due between now() - interval '3 days' and now() and not d.is_decided and not {LtiUses.IsGranted}
                   and o.disabled_at is null and o.email not like '%.invalid'
                 order by d.mail_due limit 1 for no key update of d skip locked)
-            update lti_uses d set mail_attempts = mail_attempts + 1,
-                mail_due = case when mail_attempts < $2 then now() + least($1 * 2 ^ least(mail_attempts, 10), interval '1 hour') end
-            from claimed c where d.id = c.id returning c.id, c.owner_id, c.email, c.language
+            update lti_uses d set mail_attempts = mail_attempts + 1, mail_due = now() + $1
+            from claimed c where d.id = c.id returning c.id, c.owner_id, c.email, c.language, mail_attempts
             """,
-            [MailOutbox.Lease, MaxAttempts],
-            row => new ClaimedApproval(row.GetGuid(0), row.GetGuid(1), row.GetString(2), row.GetNullable<string>(3)),
+            [MailSender.Lease],
+            row => new ClaimedApproval(row.GetGuid(0), row.GetGuid(1), row.GetString(2), row.GetNullable<string>(3), row.GetInt32(4)),
+            ct
+        );
+
+    /// <summary>Ends a failed attempt, unless another has begun, or a mail has been sent meanwhile.</summary>
+    public Task RetryAsync(ClaimedApproval claimed, TimeSpan? delay, CancellationToken ct) =>
+        database.Source.ExecuteAsync(
+            "update lti_uses set mail_due = now() + $3::interval where id = $1 and mail_attempts = $2 and mail_due > now()",
+            [claimed.Id, claimed.Attempt, delay],
             ct
         );
 

@@ -8,16 +8,14 @@ public sealed record ClaimedScore(
     string LineItem,
     int Percent,
     DateTimeOffset ChangedAt,
-    bool SharesResults
-);
+    bool SharesResults,
+    int Attempt
+) : IDueItem;
 
 /// <summary>Keeps what learners have watched of graded links. Each row is its own outbox, so only the newest score is sent.</summary>
 public sealed class LtiScores(LifecycleDatabase database)
 {
     public const int Parts = 100;
-
-    /// <summary>About three days.</summary>
-    private const int MaxAttempts = 80;
 
     private static readonly TimeSpan _lease = TimeSpan.FromMinutes(1);
 
@@ -84,20 +82,11 @@ public sealed class LtiScores(LifecycleDatabase database)
                   select d.id from lti_scores d join lti_courses c on c.group_id = d.group_id join lti_platforms p on p.id = c.platform_id
                   where d.due <= now() and (p.grades_paused_until is null or p.grades_paused_until <= now())
                   order by d.attempts, d.due limit $1 for update of d skip locked))
-            returning s.id, s.lease_token, i.platform_id, i.subject, s.line_item, s.percent, s.changed_at,
+            returning s.id, s.lease_token, i.platform_id, i.subject, s.line_item, s.percent, s.changed_at, s.attempts as attempt,
                 (select shares_results from lti_courses where group_id = s.group_id)
             """,
             [most, _lease],
-            row => new ClaimedScore(
-                row.GetGuid(0),
-                row.GetInt64(1),
-                row.GetGuid(2),
-                row.GetString(3),
-                row.GetString(4),
-                row.GetInt32(5),
-                row.GetFieldValue<DateTimeOffset>(6),
-                row.GetBoolean(7)
-            ),
+            row => row.Map(rows => rows.GetRowParser<ClaimedScore>()),
             ct
         );
 
@@ -109,18 +98,15 @@ public sealed class LtiScores(LifecycleDatabase database)
             ct
         );
 
-    /// <summary>Ends an attempt, unless another has begun. Retries wait 10 seconds at first, and at most an hour.</summary>
-    /// <param name="error">Null if the platform has accepted the score.</param>
-    public Task FinishAsync(ClaimedScore score, string? error, CancellationToken ct) =>
+    /// <summary>Ends an attempt, unless another has begun. A score that has risen meanwhile is due again.</summary>
+    public Task FinishAsync(ClaimedScore score, AttemptOutcome outcome, CancellationToken ct) =>
         database.Source.ExecuteAsync(
             """
-            update lti_scores set error = $3::text, sent_at = now(),
-                attempts = case when $3 is not null and attempts < $5 then attempts else 0 end,
-                due = case when $3 is not null and attempts < $5 then now() + interval '1 second' * least(5 * 2 ^ attempts, 3600)
-                           when percent > $4 then now() + interval '2 seconds' end
+            update lti_scores set error = $3::text, sent_at = now(), attempts = case when $5::interval is null then 0 else attempts end,
+                due = now() + coalesce($5, case when percent > $4 then interval '2 seconds' end)
             where id = $1 and lease_token = $2
             """,
-            [score.Id, score.LeaseToken, error, score.Percent, MaxAttempts],
+            [score.Id, score.LeaseToken, outcome.Reason, score.Percent, outcome.RetryAfter],
             ct
         );
 }

@@ -13,6 +13,10 @@ public sealed record MailFailure(string Reason, bool IsPermanent);
 /// <summary>Hands one mail to the SMTP server.</summary>
 public sealed class MailSender(IOptions<MailOptions> options, MailTokens tokens, TimeProvider time)
 {
+    public static readonly TimeSpan Lease = TimeSpan.FromMinutes(2);
+
+    public bool IsEnabled => options.Value.IsEnabled;
+
     /// <returns><see langword="null"/> if the server has accepted it.</returns>
     public async Task<MailFailure?> SendAsync(string to, (string Subject, string Text) content, TimeSpan limit, CancellationToken ct)
     {

@@ -10,7 +10,7 @@ using VideoPlatform.ServiceDefaults.Languages;
 namespace VideoPlatform.Management.Offers;
 
 /// <summary>Mails offers, within daily limits for each sender and each recipient. A mail beyond a limit waits.</summary>
-internal sealed partial class OfferMailer(
+internal sealed class OfferMailer(
     OfferOutbox outbox,
     OfferLinks links,
     MailSender sender,
@@ -19,29 +19,26 @@ internal sealed partial class OfferMailer(
     RateBuckets buckets,
     Credentials credentials,
     IOptions<AccountOptions> accounts,
+    PollPace pace,
+    TimeProvider time,
     ILogger<OfferMailer> logger
-)
+) : Mailer<ClaimedOffer>("Mail for offer", sender, pace, time, logger)
 {
     private static readonly RateLimit _perAdmin = Daily("admin", 5000);
     private static readonly RateLimit _perManager = Daily("manager", 1000);
     private static readonly RateLimit _perOwner = Daily("owner", 50);
     private static readonly RateLimit _perRecipient = Daily("recipient", 5);
 
-    public bool IsEnabled => links.SendsMail;
+    protected override TimeSpan? DelayAfter(int attempt) => Doubling(attempt, firstSeconds: 10, maxSeconds: 10_240);
 
-    public async Task PassAsync(CancellationToken ct)
+    protected override Task<ClaimedOffer?> ClaimAsync(CancellationToken ct) => outbox.ClaimAsync(ct);
+
+    protected override Task FinishAsync(ClaimedOffer mail, AttemptOutcome outcome, CancellationToken ct) =>
+        outbox.FinishAsync(mail, outcome, ct);
+
+    protected override async Task<AttemptOutcome> AttemptAsync(ClaimedOffer item, long claimedAt, CancellationToken ct)
     {
-        while (IsEnabled && await outbox.ClaimAsync(ct) is var (offer, token))
-        {
-            await outbox.FinishAsync(token, await SendWithinLimitsAsync(offer, token, ct), ct);
-        }
-    }
-
-    private static RateLimit Daily(string name, int mails) => new(name, (double)mails / TimeSpan.SecondsPerDay, mails);
-
-    /// <returns>The mail's new state.</returns>
-    private async Task<string> SendWithinLimitsAsync(Offer offer, string token, CancellationToken ct)
-    {
+        var (offer, token) = (item.Offer, item.Token);
         var perSender =
             offer.IsByAdmin ? _perAdmin
             : offer.Target.IsGroup ? _perManager
@@ -52,36 +49,30 @@ internal sealed partial class OfferMailer(
         );
 
         // The kinds of senders count separately, so that strangers cannot hold up a group's mail.
-        async Task<string> WithinAsync(string who, RateLimit limit, Func<Task<string>> send)
+        async Task<AttemptOutcome> WithinAsync(string who, RateLimit limit, Func<Task<AttemptOutcome>> send)
         {
             var key = $"offer {perSender.Policy} {who}";
             if (!(await buckets.TakeAsync(key, limit, ct)).Admitted)
             {
-                return "pending";
+                return new(AttemptEnd.Retry);
             }
 
-            var state = await send();
-            if (state == "pending")
+            var outcome = await send();
+            if (outcome.End == AttemptEnd.Retry)
             {
                 await buckets.ReturnAsync(key, limit, ct);
             }
 
-            return state;
+            return outcome;
         }
     }
 
-    private async Task<string> SendAsync(Offer offer, string token, CancellationToken ct)
+    private static RateLimit Daily(string name, int mails) => new(name, (double)mails / TimeSpan.SecondsPerDay, mails);
+
+    private async Task<AttemptOutcome> SendAsync(Offer offer, string token, CancellationToken ct)
     {
         var language = SiteLanguages.Find(await languages.FindForMailAsync(offer.Id, ct)) ?? SiteLanguages.English;
-        var message = Write(offer, token, await site.GetAsync(ct), language);
-        if (await sender.SendAsync(offer.Email, message, MailOutbox.Lease / 4, ct) is not { } failure)
-        {
-            return "sent";
-        }
-
-        var reason = failure.Reason.Replace(token, "..."); // a spam filter's refusal can quote the link
-        Log.Failed(logger, offer.Id, !failure.IsPermanent, reason);
-        return failure.IsPermanent ? "failed" : "pending";
+        return await SendAsync(offer.Email, Write(offer, token, await site.GetAsync(ct), language), token, ct);
     }
 
     /// <summary>Names a group, because only admins choose that name. A title would be of use to spammers.</summary>
@@ -93,11 +84,5 @@ internal sealed partial class OfferMailer(
             : language.Say("Open this link to see what was shared with you:");
         var text = LinkMessage.BodyOf(request, links.UrlOf(token), offer.ExpiresAt, language);
         return (language.Say("Your invitation to {0}", name), text + LinkMessage.SignatureOf(settings, language));
-    }
-
-    private static partial class Log
-    {
-        [LoggerMessage(LogLevel.Warning, "The mail for offer {OfferId} was not sent (retry: {Retries}): {Reason}")]
-        public static partial void Failed(ILogger logger, Guid offerId, bool retries, string reason);
     }
 }

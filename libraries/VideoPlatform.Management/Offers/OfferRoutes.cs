@@ -30,13 +30,7 @@ internal static class OfferRoutes
             .AddSingleton<OfferOutbox>()
             .AddSingleton<OfferTokens>()
             .AddSingleton<OfferLinks>()
-            .AddSingleton<OfferMailer>()
-            .AddPeriodicService<OfferMailer>(
-                "mail of offers",
-                TimeSpan.FromSeconds(2),
-                (mail, ct) => mail.PassAsync(ct),
-                mail => mail.IsEnabled
-            )
+            .AddHostedService<OfferMailer>()
             .AddPeriodicService<OfferStore>("cleanup of offers", TimeSpan.FromMinutes(10), (offers, ct) => offers.DeleteExpiredAsync(ct))
             .AddBodies(OfferJson.Default);
 

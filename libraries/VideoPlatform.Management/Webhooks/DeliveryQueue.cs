@@ -17,7 +17,7 @@ public sealed record ClaimedDelivery(
     int Attempt,
     long LeaseToken,
     string? TraceParent
-);
+) : IDueItem;
 
 /// <summary>The result of an attempt.</summary>
 /// <param name="Trigger">Accepted, Refused, Exhausted or ReceiverGone.</param>
@@ -145,16 +145,14 @@ public sealed class DeliveryQueue(LifecycleDatabase database)
         return disabled;
     }
 
-    /// <summary>
-    /// Releases deliveries that were not sent completely. Another dispatcher can claim them immediately, and no attempt is spent.
-    /// </summary>
-    public Task ReleaseAsync(IReadOnlyList<ClaimedDelivery> deliveries, CancellationToken ct) =>
+    /// <summary>Releases a delivery that was not sent completely. Another dispatcher can claim it immediately.</summary>
+    public Task ReleaseAsync(ClaimedDelivery delivery, CancellationToken ct) =>
         database.Source.ExecuteAsync(
             """
-            update webhook_deliveries d set lease_token = null, lease_until = null, attempts = greatest(d.attempts - 1, 0)
-            from unnest($1::uuid[], $2::bigint[]) as r (id, token) where d.id = r.id and d.lease_token = r.token
+            update webhook_deliveries set lease_token = null, lease_until = null, attempts = greatest(attempts - 1, 0)
+            where id = $1 and lease_token = $2
             """,
-            [deliveries.Select(d => d.Id).ToArray(), deliveries.Select(d => d.LeaseToken).ToArray()],
+            [delivery.Id, delivery.LeaseToken],
             ct
         );
 

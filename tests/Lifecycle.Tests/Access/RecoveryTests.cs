@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using VideoPlatform.Data;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Mail;
 using static Lifecycle.Tests.Access.AccessSteps;
@@ -73,12 +74,12 @@ public sealed class RecoveryTests(SharedStore shared) : IClassFixture<SharedStor
         await shared.Store.ExecuteAsync("delete from account_links");
         await links.RequestAsync(LinkKind.Registration, NewEmail(), null, TimeSpan.FromHours(1), Ct);
         var first = Assert.Single(await Task.WhenAll(outbox.ClaimAsync(Ct), outbox.ClaimAsync(Ct)), claim => claim is not null)!;
-        await shared.Store.ExecuteAsync("update account_links set mail_due = mail_due - $1", MailOutbox.Lease);
+        await shared.Store.ExecuteAsync("update account_links set mail_due = mail_due - $1", MailSender.Lease);
         var second = (await outbox.ClaimAsync(Ct))!;
 
-        await outbox.FinishAsync(first, null, retries: false, Ct);
+        await outbox.FinishAsync(first, new(AttemptEnd.Done), Ct);
         Assert.Equal("pending", (await links.FindAsync(second.Token, Ct))!.Mail);
-        await outbox.FinishAsync(second, null, retries: false, Ct);
+        await outbox.FinishAsync(second, new(AttemptEnd.Done), Ct);
         Assert.Equal("sent", (await links.FindAsync(second.Token, Ct))!.Mail);
     }
 

@@ -1,5 +1,6 @@
 using Lifecycle.Store.Database;
 using Lifecycle.Tests.Access;
+using VideoPlatform.Data;
 using VideoPlatform.Management.Offers;
 using static Lifecycle.Tests.Access.AccessSteps;
 
@@ -163,8 +164,9 @@ public sealed class OfferTests(SharedStore shared) : IClassFixture<SharedStore>
         await using var transaction = await host.Get<LifecycleDatabase>().BeginAsync(Ct);
         await OfferStore.CreateAsync(transaction, OfferTarget.Playlist(playlist), email, "editor", owner.Id, sendsMail: true, null, Ct);
         await transaction.CommitAsync(Ct);
-        var (_, token) = (await host.Get<OfferOutbox>().ClaimAsync(Ct))!.Value;
-        await host.Get<OfferOutbox>().FinishAsync(token, "sent", Ct);
+        var claimed = (await host.Get<OfferOutbox>().ClaimAsync(Ct))!;
+        await host.Get<OfferOutbox>().FinishAsync(claimed, new(AttemptEnd.Done), Ct);
+        var token = claimed.Token;
         return $"#{token}";
     }
 }

@@ -1,4 +1,5 @@
 using Lifecycle.Tests.Access;
+using Microsoft.Extensions.Hosting;
 using VideoPlatform.Management.Lti;
 
 namespace Lifecycle.Tests.Lti;
@@ -31,7 +32,7 @@ public sealed partial class LtiTests
         async Task<long> UnsentAfterPassAsync()
         {
             await shared.Store.ExecuteAsync(Hasten);
-            await host.Get<LtiApprovalMailer>().PassAsync(Ct);
+            await host.Get<IEnumerable<IHostedService>>().OfType<LtiApprovalMailer>().Single().PassAsync(Ct);
             return await shared.Store.ScalarAsync<long>(Unsent);
         }
     }

@@ -1,41 +1,49 @@
 namespace VideoPlatform.Management.Lti.Protocol;
 
 /// <summary>Sends the scores that are due to the platforms' gradebooks.</summary>
-internal sealed partial class GradeDispatcher(LtiScores scores, Gradebook gradebook, ILogger<GradeDispatcher> logger)
+internal sealed class GradeDispatcher(
+    LtiScores scores,
+    Gradebook gradebook,
+    PollPace pace,
+    TimeProvider time,
+    ILogger<GradeDispatcher> logger
+) : DueWork<ClaimedScore>("Grade", pace, time, logger)
 {
-    private const int MaxConcurrent = 8;
+    /// <summary>About three days.</summary>
+    private const int MaxAttempts = 80;
 
-    public async Task PassAsync(CancellationToken ct)
-    {
-        while (await scores.ClaimAsync(MaxConcurrent, ct) is { Count: > 0 } claimed)
-        {
-            await Task.WhenAll(claimed.Select(score => SendAsync(score, ct)));
-        }
-    }
+    protected override int Slots => 8;
 
-    private async Task SendAsync(ClaimedScore score, CancellationToken ct)
+    protected override TimeSpan? DelayAfter(int attempt) =>
+        attempt < MaxAttempts ? Doubling(attempt, firstSeconds: 10, maxSeconds: 3600) : null;
+
+    protected override Task<bool> KeepsPollingAsync(CancellationToken ct) => Task.FromResult(false);
+
+    protected override async Task<IReadOnlyList<ClaimedScore>> ClaimAsync(
+        IEnumerable<ClaimedScore> running,
+        int free,
+        CancellationToken ct
+    ) => await scores.ClaimAsync(free, ct);
+
+    protected override async Task<AttemptOutcome> AttemptAsync(ClaimedScore item, long claimedAt, CancellationToken ct)
     {
-        string? error = null;
         try
         {
-            await gradebook.RaiseAsync(score, ct);
+            await gradebook.RaiseAsync(item, ct);
+            return new(AttemptEnd.Done);
         }
         catch (LtiException failure)
         {
-            error = failure.Message;
-            Log.Failed(logger, score.PlatformId, error);
-            if (failure.IsTimeout)
-            {
-                await scores.PauseAsync(score.PlatformId, ct);
-            }
+            await (failure.IsTimeout ? scores.PauseAsync(item.PlatformId, ct) : Task.CompletedTask);
+            return new(AttemptEnd.Retry, failure.Message);
         }
-
-        await scores.FinishAsync(score, error, ct);
     }
 
-    private static partial class Log
+    protected override async Task RecordAsync(IReadOnlyList<(ClaimedScore Item, AttemptOutcome Outcome)> ended, CancellationToken ct)
     {
-        [LoggerMessage(LogLevel.Warning, "A grade was not sent to learning platform {PlatformId}: {Reason}")]
-        public static partial void Failed(ILogger logger, Guid platformId, string reason);
+        foreach (var (score, outcome) in ended)
+        {
+            await scores.FinishAsync(score, outcome, ct);
+        }
     }
 }
