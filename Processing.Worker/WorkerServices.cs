@@ -3,6 +3,9 @@ using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Versions;
 using Lifecycle.Store.Workers;
 using Processing.Worker.Captions;
+using Processing.Worker.Distribution;
+using Processing.Worker.Edge;
+using Processing.Worker.Optimizing;
 using Processing.Worker.Pool;
 using Processing.Worker.Rewriting;
 using Processing.Worker.Tasks;
@@ -20,7 +23,20 @@ internal static class WorkerServices
             .AddSingleton<FinalizeTask>()
             .AddSingleton<BaseVersions>()
             .AddSingleton<FrameReuse>()
-            .AddSingleton(provider => new TaskHandlers(provider, JobKind.All));
+            .AddSingleton(provider => Handlers(type => (ITaskHandler)ActivatorUtilities.GetServiceOrCreateInstance(provider, type)));
+
+    public static TaskHandlers Handlers(Func<Type, ITaskHandler> create) =>
+        new TaskHandlers(create)
+            .Add<PlanTask, ChunkTask, AudioTask, FinalizeTask>(JobKind.Ingest)
+            .Add<PlanTask, ChunkTask, AudioTask, FinalizeTask>(JobKind.Repair)
+            .Add<PlanTask, ChunkTask, AudioTask, MuxTask>(JobKind.Transcode)
+            .Add<PlanTask, ChunkTask, AudioTask, DistributeTask>(JobKind.Distribute)
+            .Add<SamplingTask, OptimizedChunkTask, AudioTask, MergeTask>(JobKind.Optimize)
+            .Add<EdgeTask>(JobKind.Edge)
+            .Add<SubtitlesTask>(JobKind.Subtitles)
+            .Add<TranscribeTask>(JobKind.Transcribe)
+            .Add<DescribeTask>(JobKind.Describe)
+            .Covering(JobKind.All);
 
     public static IServiceCollection AddTestClip(this IServiceCollection services) =>
         services.AddSingleton<TestClip>().AddSingleton<TrialEncoding>(provider => provider.GetRequiredService<TestClip>().EncodeAsync);

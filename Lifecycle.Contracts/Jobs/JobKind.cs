@@ -1,48 +1,38 @@
 using Lifecycle.Contracts.Tasks;
-using static Lifecycle.Contracts.Tasks.TaskKind;
 
 namespace Lifecycle.Contracts.Jobs;
 
 /// <summary>Defines the kinds of jobs. docs/developing/development.md says how to add one.</summary>
 /// <param name="name">Its name in the database and in the API.</param>
-/// <param name="tasks">Its tasks, each with the class of Processing.Worker that runs it. A plan creates the others.</param>
-public sealed class JobKind(string name, params (TaskKind Kind, string Handler)[] tasks)
+/// <param name="first">Plan, which creates the other tasks, or Finalize if that is the only one.</param>
+public sealed class JobKind(string name, TaskKind first = TaskKind.Finalize)
 {
-    private static readonly (TaskKind, string)[] _encoding = [(Plan, "PlanTask"), (Chunk, "ChunkTask"), (Audio, "AudioTask")];
-
     /// <summary>Makes a version of a video. Only this kind changes the video's state, to READY or FAILED.</summary>
-    public static readonly JobKind Ingest = new("ingest", [.. _encoding, (TaskKind.Finalize, "FinalizeTask")]);
+    public static readonly JobKind Ingest = new("ingest", TaskKind.Plan);
 
     /// <summary>Makes one requested output file.</summary>
-    public static readonly JobKind Transcode = new("transcode", [.. _encoding, (TaskKind.Finalize, "MuxTask")]);
+    public static readonly JobKind Transcode = new("transcode", TaskKind.Plan);
 
     /// <summary>Stores the video in ten-second pieces on the chunk store's nodes.</summary>
-    public static readonly JobKind Distribute = new("distribute", [.. _encoding, (TaskKind.Finalize, "DistributeTask")]);
+    public static readonly JobKind Distribute = new("distribute", TaskKind.Plan);
 
     /// <summary>Copies a READY version's segments to the chunk store's nodes (edge copy).</summary>
-    public static readonly JobKind Edge = new("edge", (TaskKind.Finalize, "EdgeTask"));
+    public static readonly JobKind Edge = new("edge");
 
     /// <summary>Makes caption tracks of a source's embedded subtitles.</summary>
-    public static readonly JobKind Subtitles = new("subtitles", (TaskKind.Finalize, "SubtitlesTask"));
+    public static readonly JobKind Subtitles = new("subtitles");
 
     /// <summary>Makes a caption track with a transcription server.</summary>
-    public static readonly JobKind Transcribe = new("transcribe", (TaskKind.Finalize, "TranscribeTask"));
+    public static readonly JobKind Transcribe = new("transcribe");
 
     /// <summary>Encodes an uploaded audio description for the served version.</summary>
-    public static readonly JobKind Describe = new("describe", (TaskKind.Finalize, "DescribeTask"));
+    public static readonly JobKind Describe = new("describe");
 
     /// <summary>Makes a version with the same content in fewer bytes (ADR 56).</summary>
-    public static readonly JobKind Optimize = new(
-        "optimize",
-        [(Plan, "SamplingTask"), (Chunk, "OptimizedChunkTask"), (Audio, "AudioTask"), (TaskKind.Finalize, "MergeTask")]
-    )
-    {
-        IsIdle = true,
-        SendsWebhooks = false,
-    };
+    public static readonly JobKind Optimize = new("optimize", TaskKind.Plan) { IsIdle = true, SendsWebhooks = false };
 
     /// <summary>Gives a version of an earlier release the timing that every browser plays (ADR 67).</summary>
-    public static readonly JobKind Repair = new("repair", [.. Ingest.Tasks]) { IsIdle = true, SendsWebhooks = false };
+    public static readonly JobKind Repair = new("repair", TaskKind.Plan) { IsIdle = true, SendsWebhooks = false };
 
     /// <summary>The kinds above.</summary>
     public static readonly IReadOnlyList<JobKind> All =
@@ -52,7 +42,7 @@ public sealed class JobKind(string name, params (TaskKind Kind, string Handler)[
 
     public string Name => name;
 
-    public IReadOnlyList<(TaskKind Kind, string Handler)> Tasks => tasks;
+    public TaskKind FirstTask => first;
 
     /// <summary>Whether it runs only in slots that nothing else wants. It is then no backlog, and counts in no owner's share.</summary>
     public bool IsIdle { get; init; }
@@ -63,7 +53,7 @@ public sealed class JobKind(string name, params (TaskKind Kind, string Handler)[
     /// <summary>What a worker must list to claim its tasks.</summary>
     public string Capability => $"job:{name}";
 
-    /// <summary>Finds a kind. One that a later version has added has no tasks here, so it can be shown and stopped, but not run.</summary>
+    /// <summary>Finds a kind. One that a later version has added has no handlers, so it can be shown and stopped, but not run.</summary>
     public static JobKind Of(string name) => All.FirstOrDefault(kind => kind.Name == name) ?? new(name);
 
     public override string ToString() => name;

@@ -2,30 +2,43 @@ using Lifecycle.Contracts.Jobs;
 
 namespace Processing.Worker.Tasks;
 
-/// <summary>Creates the handlers that the kinds of jobs name. A faulty definition stops the worker at its start.</summary>
-public sealed class TaskHandlers
+/// <summary>The classes that run the tasks of each kind of job. A faulty definition stops the worker at its start.</summary>
+/// <param name="create">Returns the instance of a handler's class.</param>
+public sealed class TaskHandlers(Func<Type, ITaskHandler> create)
 {
-    private readonly Dictionary<(JobKind, TaskKind), ITaskHandler> _handlers = [];
+    private readonly Dictionary<(JobKind Job, TaskKind Task), ITaskHandler> _handlers = [];
 
-    public TaskHandlers(IServiceProvider services, IReadOnlyList<JobKind> kinds)
-    {
-        var classes = typeof(ITaskHandler).Assembly.GetTypes().Where(type => type.IsAssignableTo(typeof(ITaskHandler))).ToList();
-        foreach (var kind in kinds)
-        {
-            var isOrdered = kind.Tasks is [(TaskKind.Finalize, _)] or [(TaskKind.Plan, _), .., (TaskKind.Finalize, _)];
-            if (!isOrdered || kinds.Count(other => other.Name == kind.Name) > 1)
-            {
-                throw new InvalidOperationException($"Job kind {kind} must be defined once, with Finalize alone or from Plan to Finalize.");
-            }
+    public TaskHandlers Add<TOnly>(JobKind kind)
+        where TOnly : ITaskHandler => Add(kind, (TaskKind.Finalize, typeof(TOnly)));
 
-            foreach (var (task, name) in kind.Tasks)
-            {
-                var type = classes.Find(each => each.Name == name)
-                    ?? throw new InvalidOperationException($"Job kind {kind} names {name}, which is no {nameof(ITaskHandler)}.");
-                _handlers.Add((kind, task), (ITaskHandler)ActivatorUtilities.GetServiceOrCreateInstance(services, type));
-            }
-        }
-    }
+    public TaskHandlers Add<TPlan, TChunk, TAudio, TFinalize>(JobKind kind)
+        where TPlan : ITaskHandler
+        where TChunk : ITaskHandler
+        where TAudio : ITaskHandler
+        where TFinalize : ITaskHandler =>
+        Add(
+            kind,
+            (TaskKind.Plan, typeof(TPlan)),
+            (TaskKind.Chunk, typeof(TChunk)),
+            (TaskKind.Audio, typeof(TAudio)),
+            (TaskKind.Finalize, typeof(TFinalize))
+        );
+
+    public TaskHandlers Covering(IReadOnlyList<JobKind> kinds) =>
+        kinds.FirstOrDefault(kind => !_handlers.ContainsKey((kind, TaskKind.Finalize))) is { } missing
+            ? throw new InvalidOperationException($"Job kind {missing} has no handlers.")
+            : this;
 
     public ITaskHandler Of(ClaimedTask task) => _handlers[(task.Job, task.Kind)];
+
+    private TaskHandlers Add(JobKind kind, params (TaskKind Task, Type Handler)[] tasks)
+    {
+        if (tasks[0].Task != kind.FirstTask || _handlers.Keys.Any(each => each.Job.Name == kind.Name))
+        {
+            throw new InvalidOperationException($"Job kind {kind} must be defined once, with Finalize alone or from Plan to Finalize.");
+        }
+
+        Array.ForEach(tasks, each => _handlers.Add((kind, each.Task), create(each.Handler)));
+        return this;
+    }
 }

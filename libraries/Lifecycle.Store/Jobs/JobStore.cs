@@ -327,7 +327,7 @@ public sealed class JobStore(LifecycleDatabase database)
                 job.RequestKey,
                 trace,
                 Guid.CreateVersion7(),
-                TaskLifecycle.NameOf(job.Kind.Tasks[0].Kind),
+                TaskLifecycle.NameOf(job.Kind.FirstTask),
                 TaskLifecycle.Table.InitialName(TaskTrigger.Created),
                 job.Kind.IsIdle,
                 job.Kind.SendsWebhooks,

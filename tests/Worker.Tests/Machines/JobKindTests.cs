@@ -2,7 +2,7 @@ using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Tasks;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Tasks;
-using Microsoft.Extensions.DependencyInjection;
+using Processing.Worker;
 using Processing.Worker.Tasks;
 
 namespace Worker.Tests.Machines;
@@ -12,28 +12,28 @@ public sealed class JobKindTests(Servers servers)
     [Fact]
     public void A_faulty_definition_stops_the_worker()
     {
-        using var services = new ServiceCollection().BuildServiceProvider();
+        Assert.Contains("mend has no handlers", Refusal(all => all.Covering([new("mend")])), StringComparison.Ordinal);
+        Assert.Contains("from Plan to Finalize", Refusal(all => all.Add<ITaskHandler>(new("mend", TaskKind.Plan))), StringComparison.Ordinal);
+        Assert.Contains("defined once", Refusal(all => all.Add<ITaskHandler>(JobKind.Edge)), StringComparison.Ordinal);
 
-        Assert.Contains("names MendTask", Refusal(new JobKind("mend", (TaskKind.Finalize, "MendTask"))), StringComparison.Ordinal);
-        Assert.Contains("from Plan to Finalize", Refusal(new JobKind("mend", (TaskKind.Plan, "PlanTask"))), StringComparison.Ordinal);
-        Assert.Contains("defined once", Refusal(JobKind.Edge, JobKind.Edge), StringComparison.Ordinal);
-
-        string Refusal(params JobKind[] kinds) => Assert.Throws<InvalidOperationException>(() => new TaskHandlers(services, kinds)).Message;
+        static string Refusal(Func<TaskHandlers, TaskHandlers> define) =>
+            Assert.Throws<InvalidOperationException>(() => define(WorkerServices.Handlers(_ => null!))).Message;
     }
 
     [Fact]
-    public void Every_handler_belongs_to_a_kind() =>
-        Assert.Equal(
-            typeof(ITaskHandler)
-                .Assembly.GetTypes()
-                .Where(type => type.IsClass && type.IsAssignableTo(typeof(ITaskHandler)))
-                .Select(type => type.Name)
-                .Order(StringComparer.Ordinal),
-            JobKind
-                .All.SelectMany(kind => kind.Tasks, (_, task) => task.Handler)
-                .Distinct(StringComparer.Ordinal)
-                .Order(StringComparer.Ordinal)
-        );
+    public void Every_handler_belongs_to_a_kind()
+    {
+        HashSet<Type> used = [];
+
+        WorkerServices.Handlers(type =>
+        {
+            used.Add(type);
+            return null!;
+        });
+
+        var classes = typeof(ITaskHandler).Assembly.GetTypes().Where(type => type.IsClass && type.IsAssignableTo(typeof(ITaskHandler)));
+        Assert.Equal(classes.ToHashSet(), used);
+    }
 
     [Fact]
     public async Task A_job_of_a_later_version_is_shown_recovered_and_cancelled_but_not_claimed()
@@ -41,7 +41,7 @@ public sealed class JobKindTests(Servers servers)
         await using var store = await servers.CreateStoreAsync(Ct);
         var (queue, jobs) = (store.Get<TaskQueue>(), store.Get<JobStore>());
         var video = await store.UploadAsync(await Sources.WriteAsync([1], "bin"));
-        NewJob later = new(new("dub", (TaskKind.Finalize, "DubTask")), Version: 0, Priority: 10);
+        NewJob later = new(new("dub"), Version: 0, Priority: 10);
         var (_, job) = await jobs.CreateAsync(video, later, [], null, Ct);
 
         Assert.Equal(JobKind.Ingest, (await queue.ClaimAsync("worker-0", new(9, 9, 9), Ct)).Task?.Job);
