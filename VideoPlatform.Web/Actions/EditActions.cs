@@ -1,4 +1,5 @@
 using System.Net;
+using Lifecycle.Contracts.Media;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
 using VideoPlatform.Web.Components;
@@ -98,6 +99,6 @@ internal static class EditActions
     private static double? TimeOf(HttpContext context, string? text) =>
         string.IsNullOrWhiteSpace(text)
             ? null
-            : Timecode.Read(text)
+            : TimeText.SecondsOf(text)
                 ?? throw new VideoPlatformException(HttpStatusCode.BadRequest, context.Say("Write a time as 1:05.5, or in seconds."));
 }

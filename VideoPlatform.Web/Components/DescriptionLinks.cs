@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Lifecycle.Contracts.Media;
 
 namespace VideoPlatform.Web.Components;
 
@@ -30,7 +31,7 @@ internal static partial class DescriptionLinks
 
     private static DescriptionPart? Timestamp(string text, double? duration, double shift)
     {
-        var seconds = Math.Max(0, shift + text.Split(':').Aggregate(0.0, (sum, part) => (sum * 60) + double.Parse(part)));
+        var seconds = Math.Max(0, shift + TimeText.SecondsOf(text)!.Value);
         return duration == 0 || seconds < duration ? new(shift == 0 ? text : Format.Duration(seconds), Seconds: seconds) : null;
     }
 

@@ -5,6 +5,7 @@ import './drafts.ts';
 import './edits/save.ts';
 import './live.js';
 import './post.js';
+import './time.ts';
 import './times.js';
 import './toast.js';
 import './positions.ts';

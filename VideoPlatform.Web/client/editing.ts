@@ -3,7 +3,7 @@ import './described-upload.ts';
 import { refresh } from './parts.js';
 import { t } from './texts.js';
 import { toast } from './toast.js';
-import { timecode } from './trim/timecode.ts';
+import { timeOf } from './time.ts';
 import './trim/timeline.ts';
 
 const maxImageBytes = 10 * 1024 * 1024;
@@ -26,7 +26,7 @@ document.addEventListener('click', ({ target }) => {
   const field = button?.parentElement?.querySelector('input');
   const position = document.querySelector<HTMLVideoElement>('hls-video')?.currentTime ?? 0;
   if (!button || !field) return;
-  field.value = timecode(position + Number(button.dataset.position));
+  field.value = timeOf(position + Number(button.dataset.position));
   for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
 });
 

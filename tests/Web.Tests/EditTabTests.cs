@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Media;
 using VideoPlatform.Web.Components;
 
 namespace Web.Tests;
@@ -28,13 +29,13 @@ public sealed class EditTabTests(Site site) : IClassFixture<Site>
     [InlineData("-1", null)]
     [InlineData("NaN", null)]
     [InlineData("0:0:1:12", null)]
-    public void Times_are_read_as_people_write_them(string text, double? seconds) => Assert.Equal(seconds, Timecode.Read(text));
+    public void Times_are_read_as_people_write_them(string text, double? seconds) => Assert.Equal(seconds, TimeText.SecondsOf(text));
 
     [Fact]
     public void Every_time_is_read_as_it_was_written()
     {
         var random = RunOrder.NewRandom();
         var times = Enumerable.Range(0, 1000).Select(_ => random.Next(12 * 3600_000) / 1000.0).Append(0);
-        Assert.All(times, seconds => Assert.Equal(seconds, Timecode.Read(Timecode.Write(seconds))));
+        Assert.All(times, seconds => Assert.Equal(seconds, TimeText.SecondsOf(Timecode.Write(seconds))));
     }
 }

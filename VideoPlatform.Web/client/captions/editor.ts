@@ -3,7 +3,8 @@ import type { Editor } from '../drafts.ts';
 import { post } from '../post.js';
 import { t } from '../texts.js';
 import { toast } from '../toast.js';
-import { type Cue, fetchCues, plainOf, secondsOf, timeOf, unescaped, webVttOf } from './cues.ts';
+import { secondsOf, timeOf } from '../time.ts';
+import { type Cue, fetchCues, plainOf, unescaped, webVttOf } from './cues.ts';
 import { folded } from './folding.ts';
 import { type EditedCue, edited, merge } from './merge.ts';
 import { partOf, videoOfPage } from './page.ts';
@@ -69,7 +70,7 @@ export async function start(root: Editor): Promise<void> {
       field.value = timeOf(cue[name]);
       field.oninput = () => {
         const seconds = secondsOf(field.value);
-        const isTime = seconds < 500 * 3600;
+        const isTime = seconds !== undefined && seconds < 500 * 3600;
         field.setCustomValidity(isTime ? '' : t('Write a time such as 1:02.500.'));
         if (isTime) cue[name] = seconds;
       };

@@ -1,7 +1,8 @@
 // Merges the visitor's corrections into a track that was saved elsewhere meanwhile.
 import type { Conflict } from '../edits/conflicts.ts';
 import { t } from '../texts.js';
-import { type Cue, timeOf, unescaped } from './cues.ts';
+import { timeOf } from '../time.ts';
+import { type Cue, unescaped } from './cues.ts';
 
 /** A cue in the editor, with the stored one that it began as. A new cue has none. */
 export type EditedCue = Cue & { was?: Cue };

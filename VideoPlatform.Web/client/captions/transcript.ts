@@ -1,6 +1,7 @@
 // The transcript beside a player: has the captions' language, marks the current cue, seeks on a click, and filters by words.
 import { t } from '../texts.js';
-import { fetchCues, plainOf, timeOf } from './cues.ts';
+import { timeOf } from '../time.ts';
+import { fetchCues, plainOf } from './cues.ts';
 import { folded } from './folding.ts';
 import { partOf, videoOfPage } from './page.ts';
 import { inLanguage, shownIn } from './shown.ts';

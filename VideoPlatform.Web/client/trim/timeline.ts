@@ -1,7 +1,7 @@
 // The handles of a trim. They are range inputs over thumbnails, and follow the form's fields, which also work without them.
 import { cues } from '../storyboard.js';
 import { showDividedCues } from './divided.ts';
-import { secondsOf, timecode } from './timecode.ts';
+import { secondsOf, timeOf } from '../time.ts';
 
 const minSeconds = 0.5;
 const keySteps: Record<string, number> = { ArrowLeft: -0.1, ArrowDown: -0.1, ArrowRight: 0.1, ArrowUp: 0.1, PageDown: -5, PageUp: 5 };
@@ -38,7 +38,7 @@ function start(): void {
     followed = times;
     for (const [side, handle] of handles.entries()) {
       handle.valueAsNumber = secondsOf(field(side).value) ?? side * length;
-      handle.setAttribute('aria-valuetext', timecode(handle.valueAsNumber));
+      handle.setAttribute('aria-valuetext', timeOf(handle.valueAsNumber));
       place(side ? '--end' : '--start', handle.valueAsNumber);
     }
     showDividedCues(handles[0].valueAsNumber, handles[1].valueAsNumber < length ? handles[1].valueAsNumber : undefined);
@@ -48,7 +48,7 @@ function start(): void {
     const [min, max] = side ? [handles[0].valueAsNumber + minSeconds, length] : [0, handles[1].valueAsNumber - minSeconds];
     const seconds = Math.max(0, Math.min(max, Math.max(min, wanted)));
     handles[side].valueAsNumber = seconds;
-    field(side).value = timecode(seconds);
+    field(side).value = timeOf(seconds);
     field(side).dispatchEvent(new Event('input', { bubbles: true }));
     follow();
     const video = document.querySelector<HTMLVideoElement>('hls-video');

@@ -128,8 +128,7 @@ public static partial class ChapterText
             return null;
         }
 
-        var start = match.Groups["time"].Value.Replace(',', '.').Split(':').Aggregate(0.0, (sum, part) => (sum * 60) + double.Parse(part));
-        return new(new(start, title.Trim()), isTimeFirst);
+        return new(new(TimeText.SecondsOf(match.Groups["time"].Value)!.Value, title.Trim()), isTimeFirst);
     }
 
     /// <summary>Times can have a full-width colon, and the digits of any script.</summary>
