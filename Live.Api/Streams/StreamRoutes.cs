@@ -285,12 +285,12 @@ internal static class StreamRoutes
             return refusal;
         }
 
-        var isAdmin = caller is { IsAdmin: true };
-        var owner = isAdmin ? await names.ResolveAsync(Last(http.Request.Query["owner"]), ct) : caller?.UserId;
+        var seesAll = caller is { OnlyOwner: null };
+        var owner = seesAll ? await names.ResolveAsync(Last(http.Request.Query["owner"]), ct) : caller?.UserId;
 
         // One more than the page shows, to find out whether there is a next page.
-        var rows = await streams.ListAsync(new(isAdmin && owner is null, owner), page.After, page.Size + 1, ct);
-        var ownerOf = await names.ReadAsync(isAdmin ? rows.Select(stream => stream.OwnerId) : [], ct);
+        var rows = await streams.ListAsync(new(seesAll && owner is null, owner), page.After, page.Size + 1, ct);
+        var ownerOf = await names.ReadAsync(seesAll ? rows.Select(stream => stream.OwnerId) : [], ct);
         StreamBody[] shown = [.. rows.Take(page.Size).Select(stream => bodies.Of(stream, null) with { Owner = ownerOf(stream.OwnerId) })];
         StreamsBody body = new(shown, rows.Count > page.Size ? shown[^1].StreamId : null);
         http.Response.Headers.CacheControl = "no-store";

@@ -156,5 +156,5 @@ internal static class ImportRoutes
     }
 
     private static async Task<ImportDetails?> FindAsync(string importId, Caller caller, ImportStore imports, CancellationToken ct) =>
-        Guid.TryParseExact(importId, "D", out var id) ? await imports.FindAsync(id, caller.IsAdmin ? null : caller.UserId, ct) : null;
+        Guid.TryParseExact(importId, "D", out var id) ? await imports.FindAsync(id, caller.OnlyOwner, ct) : null;
 }

@@ -118,6 +118,9 @@ public sealed record Caller(Guid UserId, bool IsAdmin, string Tier = User.Defaul
     /// <summary>Null if the request was sent with an API key.</summary>
     public Guid? LoginId { get; init; }
 
+    /// <summary>The account to whose things a list or a lookup is limited. Null if the caller may manage everyone's.</summary>
+    public Guid? OnlyOwner => MayUse(ownerId: null) ? null : UserId;
+
     /// <summary>Whether the request has an invalid credential. An open route would otherwise treat it as anonymous.</summary>
     public static bool IsRefused(HttpRequest request, Caller? caller) =>
         caller is null && (request.Headers.Authorization.Count > 0 || request.Headers.ContainsKey("X-API-Key"));

@@ -50,14 +50,9 @@ internal static class CaptionGapRoute
             return Problems.InvalidField.ToResult("after must be the next value of the previous page.");
         }
 
-        if (owner is not null && !caller.IsAdmin)
-        {
-            response.ReportIgnored(nameof(owner));
-        }
-
-        var ownerId = caller.IsAdmin ? await names.ResolveAsync(owner, ct) : caller.UserId;
+        var ownerId = await names.OwnerAsync(caller, owner, response, ct);
         var (shown, last) = page.Cut(await gaps.ListAsync(ownerId, position, page.Asked, ct), gap => gap.VideoId);
-        var nameOf = await names.ReadAsync(caller.IsAdmin ? shown.Select(gap => gap.OwnerId) : [], ct);
+        var nameOf = await names.ReadAsync(caller.OnlyOwner is null ? shown.Select(gap => gap.OwnerId) : [], ct);
         var bodies = shown.Select(gap => new CaptionGapBody(
             gap.VideoId,
             gap.Title,

@@ -43,7 +43,7 @@ internal static class DeadLetterRoutes
             return refusal;
         }
 
-        var (shown, next) = page.Cut(await letters.ListAsync(caller.IsAdmin ? null : caller.UserId, page.Below, page.Asked, ct), letter =>
+        var (shown, next) = page.Cut(await letters.ListAsync(caller.OnlyOwner, page.Below, page.Asked, ct), letter =>
             letter.Id
         );
         return PlainJson.Answer(

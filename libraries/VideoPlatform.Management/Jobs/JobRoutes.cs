@@ -114,7 +114,7 @@ internal static class JobRoutes
             valid.Priority,
             key
         );
-        var (outcome, jobId) = await jobs.CreateAsync(video.Id, job, valid.DependsOn, caller.IsAdmin ? null : caller.UserId, ct);
+        var (outcome, jobId) = await jobs.CreateAsync(video.Id, job, valid.DependsOn, caller.OnlyOwner, ct);
         return outcome switch
         {
             JobCreation.Created or JobCreation.Repeated => await jobs.FindAsync(jobId, ct) is { } made
@@ -163,7 +163,7 @@ internal static class JobRoutes
         }
 
         var (shown, next) = page.Cut(
-            await jobs.ListAsync(caller.IsAdmin ? null : caller.UserId, videoId is null ? null : video, state, page.Below, page.Asked, ct),
+            await jobs.ListAsync(caller.OnlyOwner, videoId is null ? null : video, state, page.Below, page.Asked, ct),
             job => job.Id
         );
         return PlainJson.Answer(new JobsBody([.. shown.Select(JobBody.Of)], next), JobBodyJson.Default.JobsBody);

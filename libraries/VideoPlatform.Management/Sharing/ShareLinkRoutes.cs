@@ -137,7 +137,7 @@ internal static class ShareLinkRoutes
     }
 
     private static async Task<IResult> RevokeAsync(string shareLinkId, Caller caller, ShareLinkStore links, CancellationToken ct) =>
-        Guid.TryParseExact(shareLinkId, "D", out var id) && await links.RevokeAsync(id, caller.IsAdmin ? null : caller.UserId, ct)
+        Guid.TryParseExact(shareLinkId, "D", out var id) && await links.RevokeAsync(id, caller.OnlyOwner, ct)
             ? TypedResults.NoContent()
             : Problems.UnknownShareLink.ToResult();
 

@@ -84,12 +84,7 @@ internal static class UsageRoutes
             return refusal;
         }
 
-        if (owner is not null && !caller.IsAdmin)
-        {
-            response.ReportIgnored(nameof(owner));
-        }
-
-        var ownerId = caller.IsAdmin ? await names.ResolveAsync(owner, ct) : caller.UserId;
+        var ownerId = await names.OwnerAsync(caller, owner, response, ct);
         var (total, defaultQuota) = await usage.TotalAsync(ownerId, ct);
         var (shown, next) = page.Cut(await usage.ListAsync(ownerId, page.Below, page.Asked, ct), account => account.Id);
         return PlainJson.Answer(

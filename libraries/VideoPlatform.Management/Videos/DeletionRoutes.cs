@@ -54,7 +54,7 @@ internal static class DeletionRoutes
                 ? videos.ListTakenDownAsync(ownerId, page.Below, page.Asked, ct)
                 : videos.ListRestorableAsync(ownerId, page.Below, page.Asked, ct)
         );
-        var ownerOf = await names.ReadAsync(caller.IsAdmin ? rows.Select(video => video.OwnerId) : [], ct);
+        var ownerOf = await names.ReadAsync(caller.OnlyOwner is null ? rows.Select(video => video.OwnerId) : [], ct);
         var (shown, next) = page.Cut(rows, video => video.Id);
         return PlainJson.Answer(
             new VideosBody([.. shown.Select(video => VideoBody.Of(video, request) with { Owner = ownerOf(video.OwnerId) })], next)

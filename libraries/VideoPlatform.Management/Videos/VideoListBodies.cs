@@ -20,7 +20,7 @@ internal sealed record VideoListBodies(
     {
         var (principal, shown) = (Caller.PrincipalOf(Caller), page.Shown);
         var owners = shown.Select(video => video.OwnerId).ToList();
-        var ownerOf = await Names.ReadAsync(Caller.IsAdmin ? owners : [], ct);
+        var ownerOf = await Names.ReadAsync(Caller.OnlyOwner is null ? owners : [], ct);
         var authorOf = await Authors.FindAllAsync(page.Scope is VideoListQuery.Shared or VideoListQuery.Findable ? owners : [], ct);
         var momentsOf = await MomentBody.FindAsync(Spoken, shown, search, Request, ct);
         var queries = await Tokens.SignAsync(principal, shown, page.Roles, ct);

@@ -77,12 +77,7 @@ internal static class VideoListRoute
         CancellationToken ct
     )
     {
-        if (owner is not null && !caller.IsAdmin)
-        {
-            request.HttpContext.Response.ReportIgnored(nameof(owner));
-        }
-
-        var ownerId = caller.IsAdmin ? await names.ResolveAsync(owner, ct) : caller.UserId;
+        var ownerId = await names.OwnerAsync(caller, owner, request.HttpContext.Response, ct);
         if (query.Status is DeletionRoutes.Deleted or DeletionRoutes.TakenDown)
         {
             foreach (var name in request.Query.Keys.Except(["status", "owner", "after", "limit"]))
