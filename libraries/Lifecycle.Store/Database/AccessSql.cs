@@ -23,8 +23,7 @@ internal static class AccessSql
     public const string Channel = $"case when not s.is_rehearsal and not {IsUnpublished} then s.channel_id end";
 
     /// <summary>Whether the channel keeps that recording private, and its owner has not changed that.</summary>
-    public const string IsUnpublished =
-        "(s.has_private_recording and s.status in ('COMPLETE', 'FAILED') and coalesce(v.privacy = 'private', true))";
+    public const string IsUnpublished = "is_unpublished(s.has_private_recording, s.status, v.privacy)";
 
     public static AccessResource Read(NpgsqlDataReader row, int column)
     {

@@ -62,7 +62,9 @@ grant select on grantees, user_grants, granted_videos, linked_videos to streamin
 revoke execute on all functions in schema public from public;
 grant execute on function refuse_older_release to public;
 grant execute on function hold_playlists, want_segment to streaming_api;
-grant execute on function mailbox_of to upload_api; -- by name, so that the grants of 1.0.0 leave it in place
+-- By name, so that the grants of 1.0.0 leave these in place.
+grant execute on function mailbox_of to upload_api;
+grant execute on function is_unpublished to upload_api, live_api, processing_worker, streaming_api;
 
 grant select, insert, delete on live_parts to processing_worker;
 grant select on live_parts to streaming_api;
