@@ -27,6 +27,9 @@ public static class MigratedDatabase
         return await CreateAsync(server, $"t{Guid.NewGuid():N}", template, ct);
     }
 
+    public static Task<string> CreateEmptyAsync(string server, CancellationToken ct) =>
+        CreateAsync(server, $"t{Guid.NewGuid():N}", "template0", ct);
+
     /// <summary>Returns a connection string with the permissions of a service.</summary>
     /// <param name="role">See <see cref="PlatformDatabase.Roles"/>.</param>
     public static string As(string connectionString, string role) =>
