@@ -27,8 +27,11 @@ public sealed record LockedJob(
 );
 
 /// <summary>
-/// Commits changes and their outbox rows together or not at all. Locks are acquired in the order idempotency key or upload token, account,
-/// video, job, task. Disposing without <see cref="CommitAsync"/> rolls back.
+/// Commits changes and their outbox rows together or not at all. Disposing without <see cref="CommitAsync"/> rolls back.
+/// <para>
+/// Every feature takes its locks in this order: idempotency key or upload token, admins by id, account, group, video, job, task. A row
+/// comes before those that belong to it: a stream before its session, a target before its offers, a webhook before its deliveries.
+/// </para>
 /// </summary>
 public sealed class LifecycleTransaction(
     NpgsqlConnection connection,

@@ -64,17 +64,7 @@ public sealed class ClosedAccounts(LifecycleDatabase database, VideoStore videos
                 [id],
                 ct
             );
-            await connection.ExecuteAsync(
-                """
-                with erased as (
-                    update videos set owner_id = null, file_name = null, title = null, description = '', tags = '{}', language = null,
-                        metadata = '{}', chapters = null, takedown_reason = null, taken_down_at = null
-                    where owner_id = $1 and state = 'DELETED' returning id)
-                delete from reports where video_id = any(array(table erased))
-                """,
-                [id],
-                ct
-            );
+            await EraseVideosAsync(connection, id, ct);
 
             // Without its owner and metadata a private stream would be open, and so would a recording that is made afterwards.
             await connection.ExecuteAsync(
@@ -103,5 +93,22 @@ public sealed class ClosedAccounts(LifecycleDatabase database, VideoStore videos
                 ct
             );
         }
+    }
+
+    private static async Task EraseVideosAsync(NpgsqlConnection connection, Guid ownerId, CancellationToken ct)
+    {
+        await using var transaction = await connection.BeginTransactionAsync(ct);
+        var erased = await connection.ListAsync(
+            """
+            update videos set owner_id = null, file_name = null, title = null, description = '', tags = '{}', language = null,
+                metadata = '{}', chapters = null, takedown_reason = null, taken_down_at = null
+            where owner_id = $1 and state = 'DELETED' returning id
+            """,
+            [ownerId],
+            row => row.GetGuid(0),
+            ct
+        );
+        await connection.RaiseAsync(TableEvent.Erasure, [erased.ToArray()], ct);
+        await transaction.CommitAsync(ct);
     }
 }

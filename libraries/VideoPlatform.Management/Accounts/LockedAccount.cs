@@ -78,30 +78,20 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
     public async Task EvictAsync(CancellationToken ct)
     {
         await SuspendAsync(ct);
-        await ExecuteAsync(
-            """
-            with silenced as (delete from webhooks where owner_id = $1), disconnected as (delete from identities where user_id = $1),
-                unlaunched as (delete from lti_identities where user_id = $1),
-                unrelayed as (
-                    delete from restream_targets where stream_id = any(array(select id from streams where owner_id = $1))
-                        or channel_id = any(array(select id from channels where owner_id = $1))
-                )
-            update users set password_hash = '' where id = $1
-            """,
-            ct
-        );
+        await transaction.Connection.RaiseAsync(TableEvent.Eviction, [user.Id], ct);
+        await ExecuteAsync("update users set password_hash = '' where id = $1", ct);
     }
 
     public async Task CloseAsync(CancellationToken ct)
     {
         await transaction.AuditAsync("user.delete", user.Id, [("email", user.Email)], ct);
         await EvictAsync(ct);
+        await transaction.Connection.RaiseAsync(TableEvent.Closure, [user.Id], ct);
         await ExecuteAsync(AddressSql.WithdrawTwinOffers, ct);
         await transaction.Connection.ExecuteAsync(
             $"""
-            with ungrouped as (delete from group_members where user_id = $1), revoked as (delete from grants where user_id = $1),
-                withdrawn as (delete from offers o where {AddressSql.Same("o.email", "$2")}
-                    and lower($2) = (select verified_email from users where id = $1))
+            with withdrawn as (delete from offers o where {AddressSql.Same("o.email", "$2")}
+                and lower($2) = (select verified_email from users where id = $1))
             update users set closed_at = now(), role = 'user', email = id || '@closed.invalid', verified_email = null where id = $1
             """,
             [user.Id, user.Email],

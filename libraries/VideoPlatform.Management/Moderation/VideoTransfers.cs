@@ -53,21 +53,9 @@ public sealed class VideoTransfers(LifecycleDatabase database)
             return 0;
         }
 
-        // The former owner could still read a video through its upload's session, token or Idempotency-Key.
-        await connection.ExecuteAsync(
-            """
-            with ordered as (update video_order set owner_id = $2 where video_id = any($1)),
-            worded as (update video_words set owner_id = $2 where video_id = any($1)),
-            spoken as (update spoken_words set owner_id = $2 where video_id = any($1)),
-            added as (update playlist_entries set added_by = $2 where video_id = any($1) and added_by = $3),
-            sessions as (delete from upload_sessions where video_id = any($1)),
-            tokens as (delete from upload_tokens where owner_id = $3 and video_id = any($1)),
-            keys as (delete from idempotency_keys where video_id = any($1))
-            update videos set owner_id = $2 where id = any($1)
-            """,
-            [videos.Select(video => video.Id).ToArray(), to, from],
-            ct
-        );
+        Guid[] ids = [.. videos.Select(video => video.Id)];
+        await connection.ExecuteAsync("update videos set owner_id = $2 where id = any($1)", [ids, to], ct);
+        await connection.RaiseAsync(TableEvent.Transfer, [ids, to, from], ct);
         await VideoIndex.KeepAsync(connection, [.. videos.Where(video => video.IsVisible).Select(video => video.Id)], ct);
         foreach (var video in videos)
         {

@@ -1,3 +1,4 @@
+using Lifecycle.Store.Database;
 using Npgsql;
 using VideoPlatform.Data;
 using VideoPlatform.Migrations;
@@ -74,6 +75,17 @@ public sealed class SchemaTests(Servers servers)
                 row => row.GetString(0),
                 Ct
             );
+    }
+
+    [Fact]
+    public void Each_statement_for_an_event_is_embedded_and_lies_beside_its_declaration()
+    {
+        var files = TableRules.FilesNamed("on_*.sql").ToList();
+        var assembly = typeof(TableEvent).Assembly;
+        var embedded = assembly.GetManifestResourceNames().Where(name => name.StartsWith("on_", StringComparison.Ordinal));
+
+        Assert.Equal(files.Select(File.ReadAllText).Order(StringComparer.Ordinal), embedded.Select(assembly.ReadSql).Order(StringComparer.Ordinal));
+        Assert.All(files, file => Assert.True(File.Exists(Path.Combine(Path.GetDirectoryName(file)!, "tables.md")), file));
     }
 
     private static async Task<string> DescribeAsync(NpgsqlDataSource source, string name)

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Lifecycle.Tests.Schemas;
 
-/// <summary>What docs/developing/data-model.md declares for a table: the first word of each cell.</summary>
+/// <summary>What the tables.md of a feature declares for a table: the first word of each cell.</summary>
 internal sealed partial record TableRules(string VideoDeleted, string AccountDeleted, string Transfer, string Backup)
 {
     private static readonly string[] _lines = File.ReadAllLines(Repository.PathOf("docs/developing/data-model.md"));
@@ -10,7 +10,8 @@ internal sealed partial record TableRules(string VideoDeleted, string AccountDel
     private static readonly string[] _deletions = ["-", "removed", "expires", "erased", "kept"];
 
     public static IReadOnlyDictionary<string, TableRules> All { get; } =
-        _lines
+        FilesNamed("tables.md")
+            .SelectMany(File.ReadLines)
             .Where(line => line.StartsWith("| `", StringComparison.Ordinal))
             .Select(line => line.Trim('|').Split('|', StringSplitOptions.TrimEntries))
             .SelectMany(cells => NamesIn(cells[0]), (cells, name) => (name, Read(cells)))
@@ -18,6 +19,11 @@ internal sealed partial record TableRules(string VideoDeleted, string AccountDel
 
     public static IEnumerable<string> Unowned =>
         _lines.SkipWhile(line => line != "## Tables of the platform").Skip(1).TakeWhile(line => line.Length > 0).SelectMany(NamesIn);
+
+    public static IEnumerable<string> FilesNamed(string pattern) =>
+        ((string[])["libraries", "Upload.Api"]).SelectMany(folder =>
+            Directory.EnumerateFiles(Repository.PathOf(folder), pattern, SearchOption.AllDirectories)
+        );
 
     private static TableRules Read(string[] cells)
     {

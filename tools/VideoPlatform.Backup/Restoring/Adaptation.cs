@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Storage;
+using Lifecycle.Store.Database;
 
 namespace VideoPlatform.Backup.Restoring;
 
@@ -23,21 +24,11 @@ internal static class Adaptation
     )
     {
         await videos.ExecuteAsync(RenewTokens, [], ct);
-        await videos.ExecuteAsync("delete from account_links", [], ct); // they can have been used or revoked since the point
-        await videos.ExecuteAsync("delete from offers", [], ct);
-        await videos.ExecuteAsync("delete from lti_codes", [], ct);
-        await videos.ExecuteAsync("update video_usage set due = now() where due is not null", [], ct); // a backup has only needed objects
-        // It has no replaced versions either. Object cleanup then removes the captions of their files.
-        await videos.ExecuteAsync(
-            """
-            with removed as (delete from video_versions where played_until is not null returning video_id)
-            insert into sweeps (video_id, due) select distinct video_id, now() from removed on conflict do nothing
-            """,
-            [],
-            ct
-        );
-        // An ingest has deleted the pieces that followed the point, so recordings do not wait for it.
-        await videos.ExecuteAsync("update live_pushes set is_finished = true where not is_finished", [], ct);
+        await using (var connection = await videos.OpenConnectionAsync(ct))
+        {
+            await connection.RaiseAsync(TableEvent.Restore, [], ct);
+        }
+
         foreach (
             var (upload, key) in await videos.ListAsync(
                 """

@@ -1,0 +1,1 @@
+delete from group_members where user_id = $1

@@ -1,0 +1,1 @@
+delete from lti_identities where user_id = $1

@@ -1,0 +1,1 @@
+delete from lti_codes

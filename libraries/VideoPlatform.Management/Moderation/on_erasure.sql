@@ -1,0 +1,1 @@
+delete from reports where video_id = any($1)

@@ -1,0 +1,1 @@
+delete from grants where user_id = $1

@@ -1,0 +1,1 @@
+delete from identities where user_id = $1

@@ -1,0 +1,1 @@
+delete from webhooks where owner_id = $1
