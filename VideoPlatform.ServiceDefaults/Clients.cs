@@ -1,5 +1,6 @@
 using System.Net.Security;
 using Amazon.S3;
+using Lifecycle.Contracts;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
@@ -21,6 +22,9 @@ public static class Clients
     /// </summary>
     private static readonly TimeSpan _idleInTransaction = TimeSpan.FromSeconds(10);
 
+    /// <summary>The first schema exists only once the data has a later format, and then hides the tables (ADR 81).</summary>
+    private static readonly string _searchPath = $"set search_path = format_{DataFormat.Current}, public";
+
     /// <summary>
     /// Registers an <see cref="NpgsqlDataSource"/> of up to <paramref name="connections"/> connections, and its health check.
     /// </summary>
@@ -35,7 +39,8 @@ public static class Clients
             MaxAutoPrepare = 64,
             // A reset is seven more statements for each use of a connection. Code that takes a session's lock must release it itself.
             NoResetOnClose = true,
-            ApplicationName = $"videoplatform/{builder.Environment.ApplicationName}", // migration 000 waits for sessions with the bare name
+            // Migration 000 waits for sessions with the bare name.
+            ApplicationName = DataFormat.SessionName($"videoplatform/{builder.Environment.ApplicationName}"),
         };
         connection.MaxPoolSize = Math.Min(connection.MaxPoolSize, connections);
         builder.AddNpgsqlDataSource(
@@ -46,7 +51,7 @@ public static class Clients
                 (settings.DisableTracing, settings.DisableMetrics) = (!builder.ExportsTelemetry(), !builder.ExportsMetrics());
                 settings.DisableHealthChecks = true; // the same check follows, under the connection's name
             },
-            source => source.BeginSessionsWith($"set idle_in_transaction_session_timeout = {_idleInTransaction.TotalMilliseconds:0}")
+            source => source.BeginSessionsWith($"set idle_in_transaction_session_timeout = {_idleInTransaction.TotalMilliseconds:0}; {_searchPath}")
         );
         builder.Services.AddHostedService<DemotionWatch>();
         builder

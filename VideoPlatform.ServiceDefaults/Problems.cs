@@ -146,6 +146,11 @@ public static class Problems
     public static readonly Problem EmailTaken = new("email-taken", 409, "An account with this email address already exists.");
     public static readonly Problem GroupNameTaken = new("group-name-taken", 409, "A group with this name already exists.");
     public static readonly Problem GroupFull = new("group-full", 409, "The group cannot have more members and invitations.");
+    public static readonly Problem UpgradeUnfinished = new(
+        "upgrade-unfinished",
+        409,
+        "This is available as soon as the platform's upgrade has finished. Try again later."
+    );
     public static readonly Problem LtiPlatformTaken = new(
         "lti-platform-taken",
         409,

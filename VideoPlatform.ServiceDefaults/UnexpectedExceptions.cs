@@ -1,3 +1,4 @@
+using Lifecycle.Contracts;
 using Microsoft.AspNetCore.Diagnostics;
 
 namespace VideoPlatform.ServiceDefaults;
@@ -25,6 +26,11 @@ internal sealed partial class UnexpectedExceptions(OutageTest isOutage, ILogger<
         {
             answer = (bad.StatusCode == Status413PayloadTooLarge ? Problems.TooLarge : Problems.MalformedBody).ToResult();
         }
+        else if (exception is OlderServicesException)
+        {
+            Log.FeatureOff(logger, method, path, exception.Message);
+            answer = Problems.UpgradeUnfinished.ToResult();
+        }
         else if (isOutage(exception))
         {
             Log.StoreAway(logger, method, path, exception.Message);
@@ -47,6 +53,9 @@ internal sealed partial class UnexpectedExceptions(OutageTest isOutage, ILogger<
 
         [LoggerMessage(LogLevel.Warning, "{Method} {Path}: a store is unavailable: {Reason}")]
         public static partial void StoreAway(ILogger logger, string method, string path, string reason);
+
+        [LoggerMessage(LogLevel.Warning, "{Method} {Path} is refused until these older services are replaced: {Services}")]
+        public static partial void FeatureOff(ILogger logger, string method, string path, string services);
 
         [LoggerMessage(LogLevel.Error, "{Method} {Path} failed unexpectedly")]
         public static partial void Unexpected(ILogger logger, Exception exception, string method, string path);

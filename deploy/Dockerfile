@@ -30,7 +30,7 @@ RUN ln -s "/app/${PROGRAM}" /usr/local/bin/start
 ENV PGGSSENCMODE=disable
 ARG VERSION=unknown
 LABEL org.opencontainers.image.title="VideoPlatform ${PROGRAM}" org.opencontainers.image.version="${VERSION}" org.opencontainers.image.licenses="MIT"
-LABEL videoplatform.format=4
+LABEL videoplatform.format=5
 USER 1654:1654
 # Whether the process answers. Whether its stores do, /ready says. A step has no port.
 HEALTHCHECK --interval=30s --timeout=5s --start-period=60s CMD ["bash", "-c", \

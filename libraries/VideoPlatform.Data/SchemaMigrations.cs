@@ -27,6 +27,9 @@ public sealed partial class SchemaMigrations(NpgsqlDataSource database, ILogger<
 
     private static readonly TimeSpan _retryAfter = TimeSpan.FromSeconds(1);
 
+    /// <summary>The <c>application_name</c> while migrations are applied. In videodb it says which format they read.</summary>
+    public string SessionName { get; init; } = "migrations";
+
     /// <summary>Returns the name of the table of applied migrations. In videodb, migration 051 changes it.</summary>
     public static Task<string?> TableAsync(NpgsqlConnection connection, CancellationToken ct) =>
         connection.ScalarAsync<string>("select coalesce(to_regclass('applied_migrations')::text, 'schema_migrations')", [], ct);
@@ -68,6 +71,7 @@ public sealed partial class SchemaMigrations(NpgsqlDataSource database, ILogger<
         await using var transaction = await connection.BeginTransactionAsync(ct);
         await connection.ExecuteAsync("select pg_advisory_xact_lock($1)", [AdvisoryLock], ct);
         await connection.ExecuteAsync($"set local lock_timeout = '{LockTimeout}'", [], ct);
+        await connection.ExecuteAsync("select set_config('application_name', $1, true)", [SessionName], ct);
         try
         {
             await ApplyAsync(connection, ct);

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Security.Cryptography;
 using System.Text;
+using Lifecycle.Contracts;
 using Lifecycle.Store.Database;
 using Microsoft.Extensions.Logging;
 using Npgsql;
@@ -91,7 +92,8 @@ public sealed record PlatformDatabase(string Name, Assembly Scripts, IReadOnlyLi
     /// <param name="source">Connects as the owner of the schema.</param>
     public async Task MigrateAsync(NpgsqlDataSource source, ILoggerFactory logs, CancellationToken ct)
     {
-        await new SchemaMigrations(source, logs.CreateLogger<SchemaMigrations>(), Scripts).ApplyAsync(ct);
+        var name = DataFormat.SessionName("migrations");
+        await new SchemaMigrations(source, logs.CreateLogger<SchemaMigrations>(), Scripts) { SessionName = name }.ApplyAsync(ct);
         var closed = await source.ScalarAsync<string>(
             """
             select format(

@@ -77,6 +77,16 @@ public sealed class LifecycleTransaction(
         await connection.DisposeAsync();
     }
 
+    /// <summary>Must accompany a write that an older release would misread. Once that is committed, such a release is refused.</summary>
+    /// <exception cref="OlderServicesException">The feature is not in use yet, and one of that release's services is running.</exception>
+    public async Task UseAsync(GuardedFeature feature, CancellationToken ct)
+    {
+        if (await connection.ScalarAsync<string>("select use_feature($1, $2)", [feature.Name, feature.Format], ct) is { } older)
+        {
+            throw new OlderServicesException(older);
+        }
+    }
+
     /// <summary>
     /// Locks the account's row. Must come before any video lock. The rows that the lock guards must be counted in a later statement: a
     /// statement that waits for the lock still sees the rows from before the wait.

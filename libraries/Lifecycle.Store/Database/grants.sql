@@ -6,7 +6,7 @@ grant usage on sequence lease_tokens to upload_api, live_api, processing_worker;
 
 -- Accounts, uploads, jobs, webhooks, monitoring: everything.
 grant select, insert, update, delete on all tables in schema public to upload_api;
-revoke insert, update, delete on applied_migrations, schema_migrations from upload_api;
+revoke insert, update, delete on migration_log, applied_migrations, schema_migrations, used_features from upload_api;
 revoke update on audit_log from upload_api;
 
 -- Live streams: knows who calls, not their passwords, and changes no account.
@@ -64,10 +64,13 @@ grant execute on function refuse_older_release to public;
 grant execute on function hold_playlists, want_segment to streaming_api;
 -- By name, so that the grants of 1.0.0 leave these in place.
 grant execute on function mailbox_of to upload_api;
-grant execute on function is_unpublished to upload_api, live_api, processing_worker, streaming_api;
+grant execute on function is_unpublished, format_of to upload_api, live_api, processing_worker, streaming_api;
+grant execute on function use_feature to upload_api, live_api;
 
 grant select, insert, delete on live_parts to processing_worker;
 grant select on live_parts to streaming_api;
 
 grant select, insert, update, delete on live_pushes to live_api;
 grant select, delete on live_pushes to processing_worker;
+
+select fence_older_services(); -- a backup has the fences, but not the right to use them

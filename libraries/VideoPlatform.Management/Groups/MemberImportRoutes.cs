@@ -34,7 +34,7 @@ internal static class MemberImportRoutes
             .TakesList()
             .Returns<MemberLinesBody>(200, "An outcome for each address, and for each line without one.")
             .WithExample("""{"lines":[{"line":1,"text":"user@example.com","outcome":"added"}]}""")
-            .Fails(Problems.GroupFull);
+            .Fails(Problems.GroupFull, Problems.UpgradeUnfinished);
 
         // A route of its own, because a service of 1.0.0 would ignore a parameter and send the invitations.
         members

@@ -93,6 +93,11 @@ public sealed class MemberStore(LifecycleDatabase database)
             }
         }
 
+        if (added.Values.Any(each => each.Offer is { JoinsAsViewer: true }))
+        {
+            await transaction.UseAsync(Offer.ForViewers, ct);
+        }
+
         await group.NameAsync([.. names.Keys], [.. names.Values], ct);
         if (await group.IsOverfullAsync(ct))
         {

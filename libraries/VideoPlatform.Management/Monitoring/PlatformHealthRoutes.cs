@@ -15,7 +15,8 @@ public sealed record ServiceState(
 );
 
 /// <param name="Status">200: ok, or degraded if all workers are faulty. 503: down if a required component is, or starting.</param>
-public sealed record HealthBody(string Status, IReadOnlyList<ServiceState> Services);
+/// <param name="DataFormat">The format of the stored data, if the database is available. A release with a lower one cannot start.</param>
+public sealed record HealthBody(string Status, IReadOnlyList<ServiceState> Services, int? DataFormat = null);
 
 /// <summary>Serves the platform's health at <c>/health</c>. Missing workers are no outage: uploads are still accepted.</summary>
 internal static class PlatformHealthRoutes
@@ -44,7 +45,7 @@ internal static class PlatformHealthRoutes
 }
 
 /// <summary>Checks Upload.Api's dependencies and the workers.</summary>
-public sealed class PlatformHealthMonitor(HealthCheckService checks, WorkerRegistry workers, PollPace pace, TimeProvider time)
+public sealed class PlatformHealthMonitor(HealthCheckService checks, WorkerRegistry workers, LifecycleDatabase database, PollPace pace, TimeProvider time)
     : HealthProbe<HealthBody>(checks, workers, pace, time)
 {
     private static readonly HealthBody _starting = new("starting", []);
@@ -64,7 +65,20 @@ public sealed class PlatformHealthMonitor(HealthCheckService checks, WorkerRegis
             isDown ? ComponentState.Down
                 : faults is null ? ComponentState.Ok
                 : pool,
-            services
+            services,
+            isDown ? null : await ReadFormatAsync(ct)
         );
+    }
+
+    private async Task<int?> ReadFormatAsync(CancellationToken ct)
+    {
+        try
+        {
+            return await database.Source.ScalarAsync<int>("select coalesce(max(format), 4) from used_features", [], ct);
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            return null;
+        }
     }
 }

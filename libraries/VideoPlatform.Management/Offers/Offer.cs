@@ -45,6 +45,9 @@ public sealed record Offer(
     bool JoinsAsViewer
 )
 {
+    /// <summary>Release 1.0.0 would let the account of such an offer publish.</summary>
+    public static readonly GuardedFeature ForViewers = new("invitations to watch only", 5);
+
     internal const string Columns = """
         o.id, o.group_id, o.video_id, o.playlist_id, o.channel_id, o.email, o.role, o.created_by,
         (select role = 'admin' from users where id = o.created_by) as is_by_admin, o.salt, o.created_at, o.expires_at, o.mail,

@@ -40,7 +40,19 @@ public sealed class DeployScriptTests
     [InlineData("all", "4", "stop migrations, up migrations")]
     [InlineData("all", "old images", "needs the backup")]
     [InlineData("back", "old images", "needs the backup")]
-    public async Task Only_services_before_format_4_are_stopped_before_the_migrations(string command, string format, string expected)
+    public async Task Only_services_before_format_4_are_stopped_before_the_migrations(string command, string format, string expected) =>
+        Assert.Equal(expected, await ReplaceAsync(command, format, used: 4));
+
+    [Theory]
+    [InlineData("4", 4, "stop gateway, up gateway")]
+    [InlineData("4", 5, "needs the backup")]
+    [InlineData("5", 5, "stop gateway, up gateway")]
+    public async Task Going_back_replaces_nothing_if_the_images_cannot_read_the_data(string format, int used, string expected) =>
+        Assert.Equal(expected, await ReplaceAsync("back", format, used));
+
+    /// <param name="format">The label of containers and images.</param>
+    /// <param name="used">The format of the data.</param>
+    private static async Task<string> ReplaceAsync(string command, string format, int used)
     {
         // It knows one container of each service, and ends the script when the first is created.
         const string Engine = """
@@ -48,6 +60,7 @@ public sealed class DeployScriptTests
             case $1 in
               ps) [[ -n $FORMAT || ${*: -1} != *=migrations ]] && echo "${@: -1}" | sed 's/.*=//' ;;
               inspect) [[ -z $FORMAT && ${*: -1} == */* ]] && echo 4 || echo "$FORMAT" ;;
+              exec) printf 'HTTP/1.1 200 OK\n\n{"data_format":%s}' "$USED" ;;
               stop) echo "stop ${*:4}" >> calls ;;
               compose) echo "up ${*: -1}" >> calls; kill "$(< pid)" ;;
             esac
@@ -59,12 +72,12 @@ public sealed class DeployScriptTests
             echo "$1" > docker
             chmod +x docker
             touch calls
-            ENGINE=docker PATH=$PWD:$PATH FORMAT=$3 bash -c 'echo $$ > pid; exec ./replace "$0"' "$2" > output 2>&1
+            ENGINE=docker PATH=$PWD:$PATH FORMAT=$3 USED=$4 bash -c 'echo $$ > pid; exec ./replace "$0"' "$2" > output 2>&1
             [[ -s calls ]] && cat calls || grep -o 'needs the backup' output
             """;
         var folder = Directory.CreateTempSubdirectory("deploy scripts-");
-        var calls = await Scripts.RunAsync(folder.FullName, "bash", ["-c", Script, Repository.PathOf("deploy"), Engine, command, format]);
+        var calls = await Scripts.RunAsync(folder.FullName, "bash", ["-c", Script, Repository.PathOf("deploy"), Engine, command, format, $"{used}"]);
         folder.Delete(recursive: true);
-        Assert.Equal(expected, calls.Trim().Replace("\n", ", ", StringComparison.Ordinal));
+        return calls.Trim().Replace("\n", ", ", StringComparison.Ordinal);
     }
 }

@@ -12,7 +12,7 @@
 apiVersion: apps/v1
 kind: {{ ternary "StatefulSet" "Deployment" $hasVolume }}
 {{ include "videoplatform.metadata" . }}
-  annotations: { videoplatform/format: "4" }
+  annotations: { videoplatform/format: "5" }
 spec:
   {{- if not (and $.Values.autoscaling.enabled (eq $name "processing-worker")) }}
   replicas: {{ .replicas }}
