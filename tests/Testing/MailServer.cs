@@ -44,6 +44,8 @@ public sealed class MailServer : MessageStore, IAsyncDisposable
     /// <summary>Refuses mails after reading them, and quotes their link as a spam filter does.</summary>
     public bool Defers { get; set; }
 
+    public ConcurrentQueue<(string Recipient, string Link)> Accepted { get; } = [];
+
     /// <summary>The subject and the text of the latest mail.</summary>
     public string Last { get; private set; } = "";
 
@@ -73,6 +75,11 @@ public sealed class MailServer : MessageStore, IAsyncDisposable
         var response = Defers ? new(SmtpReplyCode.Aborted, $"Suspicious: {link}") : SmtpResponse.Ok;
         var domain = message.To.Mailboxes.Single().GetAddress(idnEncode: true).Split('@')[^1]; // SmtpServer reads the envelope as ASCII
         Inbox($"{recipient.User}@{domain}").Enqueue(link);
+        if (response == SmtpResponse.Ok)
+        {
+            Accepted.Enqueue(($"{recipient.User}@{domain}", link));
+        }
+
         return response;
     }
 

@@ -13,14 +13,14 @@ internal sealed class OlderPlatform : IAsyncDisposable
     private readonly PreviousVersion _version;
     private readonly AppHostProcess _process;
 
-    public OlderPlatform(PreviousVersion version)
+    public OlderPlatform(PreviousVersion version, params IEnumerable<(string Name, string Value)> settings)
     {
         File.SetUnixFileMode(_state.FullName, (UnixFileMode)0b111_001_001); // for the servers' accounts
         _version = version;
         _process = new(
             version.AppHost,
             ["--state", _state.FullName, "--DcpPublisher:RandomizePorts=true", "--Replicas:storage-node=1", "--Restart:MaxDelaySeconds=1"],
-            Settings()
+            Settings().Concat(settings)
         );
     }
 

@@ -21,6 +21,21 @@ internal sealed class ReplacedServices(PreviousVersion previous, string state, I
     /// <summary>Restarts upgraded services as the previous version's programs.</summary>
     public Task DowngradeAsync(params (string Project, string Resource)[] services) => ReplaceAsync(services, KeptProgramOf);
 
+    /// <summary>Starts the previous version's program beside an upgraded service, with that one's settings.</summary>
+    public ProductProcess StartPrevious((string Project, string Resource) service) =>
+        new(
+            $"{previous.ProgramOf(service.Project)}.dll",
+            ["--urls", "http://127.0.0.1:0"],
+            [
+                .. Read($"/proc/{Find(service.Project, service.Resource).Pid}", "environ")
+                    .Split('\0', StringSplitOptions.RemoveEmptyEntries)
+                    .Select(variable => variable.Split('=', 2))
+                    .Where(pair => pair[0] != "STATE_DIRECTORY")
+                    .Select(pair => (pair[0], pair[1])),
+                ("STATE_DIRECTORY", Directory.CreateDirectory($"{state}/data/previous-{service.Resource}").FullName),
+            ]
+        );
+
     public void Dispose() => _http.Dispose();
 
     private string KeptProgramOf(string project) => previous.ProgramOf(project) + PreviousVersion.KeptEnding;

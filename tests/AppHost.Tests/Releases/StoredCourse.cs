@@ -12,7 +12,7 @@ internal sealed class StoredCourse : IAsyncDisposable
     private string _link = "";
     private Guid _video;
 
-    private TestLms Lms => _lms!;
+    public TestLms Lms => _lms!;
 
     public async Task WriteAsync(HttpClient admin, HttpClient owner, Guid video)
     {
@@ -51,13 +51,23 @@ internal sealed class StoredCourse : IAsyncDisposable
         await Poll.UntilAsync(() => Lms.Scores.Contains(("a", "pupil", 100, "Completed")), Smoke.Within, "the full grade");
     }
 
+    /// <summary>Lets a new learner watch the whole video, whose grade is then due.</summary>
+    public async Task FinishAsync(Uri gateway, string learner)
+    {
+        using var pupil = await LaunchAsync(gateway, learner, _link);
+        Assert.Equal(100, await WatchAsync(pupil, 0, 100));
+    }
+
+    /// <summary>Opens the link in another course, whose request for approval is mailed to the owner.</summary>
+    public async Task CopyAsync(Uri gateway) => (await LaunchAsync(gateway, "colleague", _link, course: "b")).Dispose();
+
     public ValueTask DisposeAsync() => _lms?.DisposeAsync() ?? default;
 
-    private async Task<HttpClient> LaunchAsync(Uri gateway, string person, string? link)
+    private async Task<HttpClient> LaunchAsync(Uri gateway, string person, string? link, string course = "a")
     {
         var http = LocalClient.Create(gateway);
         var login = await http.GetFromJsonAsync<JsonElement>($"/api/v1/auth/lti/login?iss={Lms.Issuer}&client_id={Lms.ClientId}", Ct);
-        var claims = Lms.ClaimsOf(person, "a", link);
+        var claims = Lms.ClaimsOf(person, course, link);
         claims["nonce"] = $"{login.GetProperty("url")}".Split("nonce=")[1];
         var launch = await http.PostForJsonAsync(
             "/api/v1/auth/lti/launch",
