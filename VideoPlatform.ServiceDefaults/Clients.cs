@@ -51,7 +51,10 @@ public static class Clients
                 (settings.DisableTracing, settings.DisableMetrics) = (!builder.ExportsTelemetry(), !builder.ExportsMetrics());
                 settings.DisableHealthChecks = true; // the same check follows, under the connection's name
             },
-            source => source.BeginSessionsWith($"set idle_in_transaction_session_timeout = {_idleInTransaction.TotalMilliseconds:0}; {_searchPath}")
+            source =>
+                source.BeginSessionsWith(
+                    $"set idle_in_transaction_session_timeout = {_idleInTransaction.TotalMilliseconds:0}; {_searchPath}"
+                )
         );
         builder.Services.AddHostedService<DemotionWatch>();
         builder

@@ -1,6 +1,6 @@
 namespace Lifecycle.Store.Database;
 
-/// <summary>What a feature can act on with a statement in its folder, such as <c>on_transfer.sql</c>: docs/developing/data-model.md.</summary>
+/// <summary>What a feature can act on with a file such as <c>on_transfer.sql</c>: docs/developing/data-model.md.</summary>
 public enum TableEvent
 {
     Eviction,
@@ -18,7 +18,7 @@ public static class TableEvents
         .Order(StringComparer.Ordinal)
         .ToLookup(name => Enum.Parse<TableEvent>(name.Split('_', '/')[1], ignoreCase: true), typeof(TableEvent).Assembly.ReadSql);
 
-    /// <summary>Runs the statements of all features, in the order of their paths. The caller has locked the account or the videos.</summary>
+    /// <summary>Runs all features' statements in the order of their paths. The caller has locked the account or the videos.</summary>
     public static async Task RaiseAsync(this NpgsqlConnection connection, TableEvent what, object?[] parameters, CancellationToken ct)
     {
         foreach (var statement in _statements[what])

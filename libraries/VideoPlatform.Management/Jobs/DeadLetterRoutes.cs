@@ -43,9 +43,7 @@ internal static class DeadLetterRoutes
             return refusal;
         }
 
-        var (shown, next) = page.Cut(await letters.ListAsync(caller.OnlyOwner, page.Below, page.Asked, ct), letter =>
-            letter.Id
-        );
+        var (shown, next) = page.Cut(await letters.ListAsync(caller.OnlyOwner, page.Below, page.Asked, ct), letter => letter.Id);
         return PlainJson.Answer(
             new DeadLettersBody([.. shown.Select(letter => DeadLetterBody.Of(letter, whole: false))], next),
             JobBodyJson.Default.DeadLettersBody

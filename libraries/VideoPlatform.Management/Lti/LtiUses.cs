@@ -49,7 +49,8 @@ public sealed class LtiUses(LifecycleDatabase database)
     public Task<List<LtiUse>> ListAsync(Guid ownerId, string? state, Guid? below, int most, CancellationToken ct) =>
         database.Source.ListAsync(
             $"""
-            select u.id, u.kind, u.content_id, u.title, n.name as course, p.name as platform, {State} as state, c.deployment_id, c.context_id
+            select u.id, u.kind, u.content_id, u.title, n.name as course, p.name as platform, {State} as state,
+                c.deployment_id, c.context_id
             from {Owned}
             join groups n on n.id = u.group_id join lti_courses c on c.group_id = u.group_id join lti_platforms p on p.id = c.platform_id
             where u.owner_id = $1 and ($2::text is null or {State} = $2) and ($3::uuid is null or u.id < $3) order by u.id desc limit $4

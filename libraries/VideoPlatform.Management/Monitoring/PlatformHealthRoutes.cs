@@ -45,8 +45,13 @@ internal static class PlatformHealthRoutes
 }
 
 /// <summary>Checks Upload.Api's dependencies and the workers.</summary>
-public sealed class PlatformHealthMonitor(HealthCheckService checks, WorkerRegistry workers, LifecycleDatabase database, PollPace pace, TimeProvider time)
-    : HealthProbe<HealthBody>(checks, workers, pace, time)
+public sealed class PlatformHealthMonitor(
+    HealthCheckService checks,
+    WorkerRegistry workers,
+    LifecycleDatabase database,
+    PollPace pace,
+    TimeProvider time
+) : HealthProbe<HealthBody>(checks, workers, pace, time)
 {
     private static readonly HealthBody _starting = new("starting", []);
 

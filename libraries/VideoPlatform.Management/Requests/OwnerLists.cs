@@ -7,7 +7,13 @@ internal static class OwnerLists
 {
     /// <param name="owner">The query's parameter: an id or an email address.</param>
     /// <returns>The account whose things are listed, or <see langword="null"/> for all.</returns>
-    public static async Task<Guid?> OwnerAsync(this AccountNames names, Caller caller, string? owner, HttpResponse response, CancellationToken ct)
+    public static async Task<Guid?> OwnerAsync(
+        this AccountNames names,
+        Caller caller,
+        string? owner,
+        HttpResponse response,
+        CancellationToken ct
+    )
     {
         if (owner is not null && caller.OnlyOwner is not null)
         {

@@ -88,8 +88,8 @@ public sealed class DeliveryQueue(LifecycleDatabase database)
                 where d.id = any(array(select id from claimed))
                 returning d.id, d.webhook_id, d.event, d.payload, d.attempts, d.lease_token, d.trace_parent),
             noted as (insert into webhook_attempts (delivery_id, lease_token) select id, lease_token from leased)
-            select l.id, l.webhook_id, l.event, l.payload, w.url, w.secret, l.attempts as attempt, l.lease_token, l.trace_parent from leased l
-                join webhooks w on w.id = l.webhook_id
+            select l.id, l.webhook_id, l.event, l.payload, w.url, w.secret, l.attempts as attempt, l.lease_token, l.trace_parent
+            from leased l join webhooks w on w.id = l.webhook_id
             """,
             [sending.Keys.ToArray(), sending.Values.ToArray(), perWebhook, Window, most, lease, WebhookEvents.Test, (long)perOwner],
             row => row.Map(rows => rows.GetRowParser<ClaimedDelivery>()),

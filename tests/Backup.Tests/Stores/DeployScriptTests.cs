@@ -76,7 +76,11 @@ public sealed class DeployScriptTests
             [[ -s calls ]] && cat calls || grep -o 'needs the backup' output
             """;
         var folder = Directory.CreateTempSubdirectory("deploy scripts-");
-        var calls = await Scripts.RunAsync(folder.FullName, "bash", ["-c", Script, Repository.PathOf("deploy"), Engine, command, format, $"{used}"]);
+        var calls = await Scripts.RunAsync(
+            folder.FullName,
+            "bash",
+            ["-c", Script, Repository.PathOf("deploy"), Engine, command, format, $"{used}"]
+        );
         folder.Delete(recursive: true);
         return calls.Trim().Replace("\n", ", ", StringComparison.Ordinal);
     }

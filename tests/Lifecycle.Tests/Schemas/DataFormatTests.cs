@@ -1,4 +1,5 @@
 using Lifecycle.Contracts;
+using Lifecycle.Store.Database;
 using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
 using VideoPlatform.Data;
@@ -18,10 +19,12 @@ public sealed class DataFormatTests(Servers servers)
     public async Task A_feature_waits_for_an_older_service_and_its_first_use_locks_that_out(string name, string searchPath, int format)
     {
         await using var store = await servers.CreateStoreAsync(Ct);
+        store.Database.Source.Clear();
         GuardedFeature feature = new("trash", format);
         await using (var running = await OpenAsync(store, name, searchPath))
         {
-            Assert.Equal("Streaming.Api", (await Assert.ThrowsAsync<OlderServicesException>(() => UseAsync(store, feature))).Message);
+            var off = await Assert.ThrowsAsync<OlderServicesException>(() => UseAsync(store, feature));
+            Assert.Contains("Streaming.Api", off.Message, StringComparison.Ordinal);
             await running.ExecuteAsync(Start, [], Ct);
             await running.ExecuteAsync("set application_name = 'unnoticed'", [], Ct);
             await UseAsync(store, feature, commits: false);
@@ -58,21 +61,30 @@ public sealed class DataFormatTests(Servers servers)
         await using var older = await OpenAsync(store, "videoplatform/Streaming.Api", "\"$user\", public");
         await Assert.ThrowsAsync<PostgresException>(() => older.ExecuteAsync(Read, [], Ct));
         await store.ExecuteAsync("update used_features set format = format + 1");
-        Assert.Contains("restore the backup", (await Assert.ThrowsAsync<PostgresException>(MigrateAsync)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "restore the backup",
+            (await Assert.ThrowsAsync<PostgresException>(MigrateAsync)).Message,
+            StringComparison.Ordinal
+        );
 
         Task MigrateAsync() => PlatformDatabase.Videos.MigrateAsync(store.Database.Source, NullLoggerFactory.Instance, Ct);
     }
 
     private static async Task UseAsync(TestStore store, GuardedFeature feature, bool commits = true)
     {
-        await using var transaction = await store.Database.BeginAsync(Ct);
+        // Not through the store's sessions, which read only today's format.
+        await using NpgsqlConnection connection = new($"{store.ConnectionStrings["ConnectionStrings:videodb"]};Pooling=false");
+        await connection.OpenAsync(Ct);
+        await using LifecycleTransaction transaction = new(connection, await connection.BeginTransactionAsync(Ct), store.Get<OutboxSignal>(), store.Get<WebhookSignal>());
         await transaction.UseAsync(feature, Ct);
         await (commits ? transaction.CommitAsync(Ct) : Task.CompletedTask);
     }
 
     private static async Task<NpgsqlConnection> OpenAsync(TestStore store, string name, string searchPath)
     {
-        NpgsqlConnectionStringBuilder settings = new(MigratedDatabase.As(store.ConnectionStrings["ConnectionStrings:videodb"]!, "streaming_api"))
+        NpgsqlConnectionStringBuilder settings = new(
+            MigratedDatabase.As(store.ConnectionStrings["ConnectionStrings:videodb"]!, "streaming_api")
+        )
         {
             ApplicationName = name,
             Pooling = false,

@@ -5,7 +5,9 @@ select text from (
         array_to_string(
             array(select concat_ws(' ', quote_ident(attname), format_type(atttypid, atttypmod),
                     case when attidentity <> '' then 'generated always as identity' end, case when attnotnull then 'not null' end,
-                    'default ' || pg_get_expr(adbin, adrelid), '/* ' || col_description(attrelid, attnum) || ' */')
+                    case attgenerated when 's' then format('generated always as (%s) stored', pg_get_expr(adbin, adrelid))
+                        else 'default ' || pg_get_expr(adbin, adrelid) end,
+                    '/* ' || col_description(attrelid, attnum) || ' */')
                 from pg_attribute left join pg_attrdef on (adrelid, adnum) = (attrelid, attnum)
                 where attrelid = c.oid and attnum > 0 and not attisdropped order by attnum)
             || array(select pg_get_constraintdef(oid, true) from pg_constraint where conrelid = c.oid and contype in ('p', 'u', 'c')
@@ -18,6 +20,9 @@ select text from (
     from pg_class c where relnamespace = 'public'::regnamespace and relkind = 'r'
     union all select 1, 0, relname, format(E'create sequence %I;\n', relname) from pg_class c
     where relnamespace = 'public'::regnamespace and relkind = 'S' and not exists (select from pg_depend where objid = c.oid and deptype in ('a', 'i'))
+    union all select 1, 0, typname, format(E'create domain %I as %s %s;\n', typname, format_type(typbasetype, typtypmod),
+        (select string_agg(pg_get_constraintdef(oid, true), ' ' order by conname) from pg_constraint where contypid = t.oid))
+    from pg_type t where typnamespace = 'public'::regnamespace and typtype = 'd'
     union all select 4, oid::bigint, relname, format(E'create view %I as\n%s\n', relname, pg_get_viewdef(oid, true))
     from pg_class where relnamespace = 'public'::regnamespace and relkind = 'v'
     union all select 2, 0, proname, rtrim(pg_get_functiondef(oid), E'\n') || E';\n' from pg_proc where pronamespace = 'public'::regnamespace

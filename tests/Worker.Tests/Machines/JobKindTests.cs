@@ -13,7 +13,11 @@ public sealed class JobKindTests(Servers servers)
     public void A_faulty_definition_stops_the_worker()
     {
         Assert.Contains("mend has no handlers", Refusal(all => all.Covering([new("mend")])), StringComparison.Ordinal);
-        Assert.Contains("from Plan to Finalize", Refusal(all => all.Add<ITaskHandler>(new("mend", TaskKind.Plan))), StringComparison.Ordinal);
+        Assert.Contains(
+            "from Plan to Finalize",
+            Refusal(all => all.Add<ITaskHandler>(new("mend", TaskKind.Plan))),
+            StringComparison.Ordinal
+        );
         Assert.Contains("defined once", Refusal(all => all.Add<ITaskHandler>(JobKind.Edge)), StringComparison.Ordinal);
 
         static string Refusal(Func<TaskHandlers, TaskHandlers> define) =>
