@@ -6,6 +6,9 @@ public static class DataFormat
     /// <summary>The highest that this version reads.</summary>
     public const int Current = 5;
 
+    /// <summary>For each session of a service's role. Once the data has a later format, the first schema hides the tables.</summary>
+    public static string SetSearchPath => $"set search_path = format_{Current}, public";
+
     /// <summary>Returns the <c>application_name</c> by which a session tells the database what it reads.</summary>
     public static string SessionName(string program) => $"{program} format {Current}";
 }

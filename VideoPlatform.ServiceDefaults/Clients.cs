@@ -22,9 +22,6 @@ public static class Clients
     /// </summary>
     private static readonly TimeSpan _idleInTransaction = TimeSpan.FromSeconds(10);
 
-    /// <summary>The first schema exists only once the data has a later format, and then hides the tables (ADR 81).</summary>
-    private static readonly string _searchPath = $"set search_path = format_{DataFormat.Current}, public";
-
     /// <summary>
     /// Registers an <see cref="NpgsqlDataSource"/> of up to <paramref name="connections"/> connections, and its health check.
     /// </summary>
@@ -53,7 +50,7 @@ public static class Clients
             },
             source =>
                 source.BeginSessionsWith(
-                    $"set idle_in_transaction_session_timeout = {_idleInTransaction.TotalMilliseconds:0}; {_searchPath}"
+                    $"set idle_in_transaction_session_timeout = {_idleInTransaction.TotalMilliseconds:0}; {DataFormat.SetSearchPath}"
                 )
         );
         builder.Services.AddHostedService<DemotionWatch>();

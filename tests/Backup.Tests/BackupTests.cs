@@ -6,6 +6,22 @@ public sealed class BackupTests(Servers servers)
     private static readonly TimeSpan _within = TimeSpan.FromSeconds(60);
 
     [Fact]
+    public async Task Data_of_a_guarded_feature_is_backed_up_and_still_locks_the_older_release_out_after_a_restore()
+    {
+        await using var platform = await TestPlatform.StartAsync(servers, nodes: 0);
+        await platform.Store.ExecuteAsync("select use_feature('test', 5)");
+        await using var target = await TestPlatform.StartAsync(servers, nodes: 0);
+        var folder = platform.Folder("backup");
+
+        await platform.SucceedAsync("backup", folder);
+        await platform.SucceedAsync("verify", folder);
+        await target.SucceedAsync("restore", folder);
+
+        target.Store.Database.Source.Clear();
+        Assert.True(await target.Store.ScalarAsync<bool>("select has_schema_privilege('streaming_api', 'streaming_api', 'usage')"));
+    }
+
+    [Fact]
     [Trait("Category", "Thorough")]
     public async Task A_backup_that_was_cut_off_is_recognized_and_the_next_one_copies_only_the_rest()
     {

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Amazon.S3;
+using Lifecycle.Contracts;
 using Microsoft.Extensions.Configuration;
 using VideoPlatform.ServiceDefaults;
 
@@ -55,7 +56,7 @@ internal sealed class PlatformStores : IAsyncDisposable
     public static NpgsqlDataSource Open(string connectionString) => new NpgsqlDataSourceBuilder(
             new NpgsqlConnectionStringBuilder(connectionString)
             {
-                ApplicationName = "backup",
+                ApplicationName = DataFormat.SessionName("backup"),
                 CommandTimeout = 0,
                 KeepAlive = 15,
             }

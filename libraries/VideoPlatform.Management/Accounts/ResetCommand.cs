@@ -19,7 +19,7 @@ public static class ResetCommand
             return 2;
         }
 
-        await using var source = NpgsqlDataSource.Create(connection);
+        await using var source = new NpgsqlDataSourceBuilder(connection).BeginSessionsWith(DataFormat.SetSearchPath).Build();
         await using var services = new ServiceCollection().AddSingleton(source).AddLifecycleDatabase().BuildServiceProvider();
         var database = services.GetRequiredService<LifecycleDatabase>();
         try

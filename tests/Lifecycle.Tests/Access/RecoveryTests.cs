@@ -132,6 +132,7 @@ public sealed class RecoveryTests(SharedStore shared) : IClassFixture<SharedStor
     {
         var host = await shared.HostAsync();
         var (_, email, _) = await host.SignUpAsync(Ct);
+        await shared.Store.ExecuteAsync("select use_feature('test', 5)"); // the role's default search path now hides the accounts
         await using ProductProcess command = new(
             Repository.ProgramOf("Upload.Api"),
             ["reset-password", email],
