@@ -18,6 +18,8 @@ internal sealed class ImportDispatcher(
 {
     private static readonly TimeSpan _afterOutage = TimeSpan.FromSeconds(15);
 
+    private bool _hasOpen;
+
     protected override int Slots => options.Value.MaxConcurrent;
 
     protected override LogLevel FailureLevel => LogLevel.Information;
@@ -27,7 +29,7 @@ internal sealed class ImportDispatcher(
     /// <summary>The first delay. Only the row knows the attempts since the last progress, so its SQL doubles it and gives up.</summary>
     protected override TimeSpan? DelayAfter(int attempt) => TimeSpan.FromSeconds(options.Value.RetrySeconds);
 
-    protected override Task<bool> KeepsPollingAsync(CancellationToken ct) => leases.HasOpenAsync(ct);
+    protected override Task<bool> KeepsPollingAsync(CancellationToken ct) => Task.FromResult(_hasOpen);
 
     protected override async Task<IReadOnlyList<ClaimedImport>> ClaimAsync(
         IEnumerable<ClaimedImport> running,
@@ -36,7 +38,8 @@ internal sealed class ImportDispatcher(
     )
     {
         Guid[] busyOwners = [.. running.CountBy(each => each.OwnerId).Where(owner => 2 * owner.Value >= Slots).Select(owner => owner.Key)];
-        return await leases.HasOpenAsync(ct) && await leases.ClaimAsync(busyOwners, ct) is { } import ? [import] : [];
+        _hasOpen = await leases.HasOpenAsync(ct);
+        return _hasOpen && await leases.ClaimAsync(busyOwners, ct) is { } import ? [import] : [];
     }
 
     protected override async Task<AttemptOutcome> AttemptAsync(ClaimedImport item, long claimedAt, CancellationToken ct)

@@ -3,8 +3,9 @@ namespace VideoPlatform.Data;
 /// <summary>A row of <see cref="DueWork{T}"/> whose lease this process holds.</summary>
 public interface IDueItem
 {
-    /// <summary>Names it in logs.</summary>
     Guid Id { get; }
+
+    string LogName => $"{Id}";
 
     /// <summary>1 for the first.</summary>
     int Attempt { get; }

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Npgsql;
 
 namespace VideoPlatform.Data;
 
@@ -8,13 +9,14 @@ namespace VideoPlatform.Data;
 /// claim is a lease: if a replica dies or is suspended for too long, another one repeats its attempts.
 /// </summary>
 /// <param name="name">Of one row, in logs.</param>
-/// <param name="signal">Set when a row is due at once. Without it, the next poll finds the row.</param>
+/// <param name="signal">Set when a row has become due. Without it, the next poll finds the row.</param>
 public abstract partial class DueWork<T>(string name, PollPace pace, TimeProvider time, ILogger logger, Signal? signal = null)
     : BackgroundService,
         IRepeatedPass
     where T : IDueItem
 {
     private static readonly TimeSpan _recordWithin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan _cancelWithin = TimeSpan.FromSeconds(1);
 
     private readonly Signal _signal = signal ?? new();
 
@@ -74,14 +76,27 @@ public abstract partial class DueWork<T>(string name, PollPace pace, TimeProvide
         using CancellationTokenSource abort = new();
         while (Slots > 0 && !stoppingToken.IsCancellationRequested)
         {
-            Task wait = _signal.WaitAsync(await StepAsync(runs, abort.Token, stoppingToken), stoppingToken);
-            await wait.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var change = pace.Change;
+            var wait = await StepAsync(runs, abort.Token, stoppingToken);
+            using var waiting = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
+            Task signalled = _signal.WaitAsync(wait, waiting.Token);
+            await Task.WhenAny(signalled, wait > Poll ? change : signalled);
+            await waiting.CancelAsync();
+            await signalled.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         var all = Task.WhenAll(runs.Select(run => run.Task));
         await Task.WhenAny(all, Task.Delay(FinishWithin, time, CancellationToken.None));
         await abort.CancelAsync();
+        // An attempt that cannot be cancelled must not hold up the others' outcomes.
+        await Task.WhenAny(all, Task.Delay(_cancelWithin, time, CancellationToken.None));
+        await RecordAtShutdownAsync(runs);
         await all;
+        await RecordAtShutdownAsync(runs);
+    }
+
+    private async Task RecordAtShutdownAsync(List<Run> runs)
+    {
         try
         {
             using CancellationTokenSource within = new(_recordWithin, time);
@@ -100,7 +115,7 @@ public abstract partial class DueWork<T>(string name, PollPace pace, TimeProvide
         {
             await RecordEndedAsync(runs, ct);
             await StartDueAsync(runs, abort, ct);
-            return pace.IsQuiet && !await KeepsPollingAsync(ct) ? pace.UntilNext(Poll) : Poll;
+            return pace.IsQuiet && await KeepsPollingAsync(ct) ? pace.UntilMultiple(Poll) : pace.UntilNext(Poll);
         }
         catch (Exception exception) when (ct.IsCancellationRequested || Outages.IsOutage(exception))
         {
@@ -142,9 +157,13 @@ public abstract partial class DueWork<T>(string name, PollPace pace, TimeProvide
         {
             // Shutdown.
         }
+        catch (NpgsqlException exception) when (Outages.IsOutage(exception))
+        {
+            Log.Waiting(logger, LogLevel.Warning, name, exception.Message); // no fault of the receiver
+        }
         catch (Exception exception)
         {
-            Log.Broke(logger, Outages.IsOutage(exception) ? LogLevel.Warning : LogLevel.Error, exception, name, item.Id);
+            Log.Broke(logger, exception, name, item.LogName);
             outcome = new(AttemptEnd.Retry, UnexpectedFailure) { Took = time.GetElapsedTime(claimedAt) };
         }
 
@@ -164,7 +183,7 @@ public abstract partial class DueWork<T>(string name, PollPace pace, TimeProvide
 
         if (outcome.Reason is { } reason)
         {
-            Log.Failed(logger, FailureLevel, name, item.Id, item.Attempt, outcome.End, reason);
+            Log.Failed(logger, FailureLevel, name, item.LogName, item.Attempt, outcome.End, reason);
         }
 
         run.Outcome = outcome;
@@ -177,14 +196,15 @@ public abstract partial class DueWork<T>(string name, PollPace pace, TimeProvide
         var ended = runs.FindAll(run => run.Outcome is not null);
         try
         {
-            foreach (var run in ended.Where(run => run.Outcome!.End == AttemptEnd.Released))
-            {
-                await ReleaseAsync(run.Item, run.Outcome!.Delay, ct);
-            }
-
             if (ended.FindAll(run => run.Outcome!.End != AttemptEnd.Released) is [_, ..] tried)
             {
                 await RecordAsync(tried.ConvertAll(run => (run.Item, run.Outcome!)), ct);
+                runs.RemoveAll(tried.Contains);
+            }
+
+            foreach (var run in ended.Where(run => run.Outcome!.End == AttemptEnd.Released))
+            {
+                await ReleaseAsync(run.Item, run.Outcome!.Delay, ct);
             }
         }
         catch (Exception exception) when (exception is not OperationCanceledException && !Outages.IsOutage(exception))
@@ -209,10 +229,10 @@ public abstract partial class DueWork<T>(string name, PollPace pace, TimeProvide
     private static partial class Log
     {
         [LoggerMessage("{Work} {Id} failed in attempt {Attempt} ({End}): {Reason}")]
-        public static partial void Failed(ILogger logger, LogLevel level, string work, Guid id, int attempt, AttemptEnd end, string reason);
+        public static partial void Failed(ILogger logger, LogLevel level, string work, string id, int attempt, AttemptEnd end, string reason);
 
-        [LoggerMessage("{Work} {Id} failed unexpectedly")]
-        public static partial void Broke(ILogger logger, LogLevel level, Exception exception, string work, Guid id);
+        [LoggerMessage(LogLevel.Error, "{Work} {Id} failed unexpectedly")]
+        public static partial void Broke(ILogger logger, Exception exception, string work, string id);
 
         [LoggerMessage("{Work}: the database is unavailable, and claims will be retried: {Reason}")]
         public static partial void Waiting(ILogger logger, LogLevel level, string work, string reason);

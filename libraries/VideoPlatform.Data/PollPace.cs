@@ -67,7 +67,7 @@ public sealed class PollPace(TimeProvider time)
     }
 
     /// <summary>Lets all polls wake together. Waking from sleep, with cold caches, costs several times more than a poll itself.</summary>
-    private TimeSpan UntilMultiple(TimeSpan interval) =>
+    internal TimeSpan UntilMultiple(TimeSpan interval) =>
         new(interval.Ticks + _early.Ticks - ((time.GetElapsedTime(0) + _early).Ticks % interval.Ticks));
 
     private static TaskCompletionSource New() => new(TaskCreationOptions.RunContinuationsAsynchronously);

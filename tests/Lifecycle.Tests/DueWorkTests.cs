@@ -76,6 +76,39 @@ public sealed class DueWorkTests
         Assert.Equal((2, 1, 0), (work.Released.Count, work.Due.Count, work.Recorded.Count));
     }
 
+    [Fact]
+    public async Task An_outage_of_the_database_is_not_recorded_as_the_receivers_failure()
+    {
+        using Work work = new(_ => throw new NpgsqlException("The database is unavailable.", new IOException()));
+        work.Due.Enqueue(new(1));
+
+        await work.PassAsync(Ct);
+
+        Assert.Equal((1, 0), (work.Released.Count, work.Recorded.Count));
+    }
+
+    [Fact]
+    public async Task An_attempt_that_ignores_a_shutdown_does_not_hold_up_the_release_of_the_others()
+    {
+        TaskCompletionSource finish = new();
+        var started = 0;
+        using Work work = new(async ct =>
+        {
+            await finish.Task.WaitAsync(Interlocked.Increment(ref started) == 1 ? CancellationToken.None : ct);
+            return new(AttemptEnd.Done);
+        });
+        Array.ForEach([1, 1], attempt => work.Due.Enqueue(new(attempt)));
+        await work.StartAsync(Ct);
+        await Poll.UntilAsync(() => started == 2, Timely.Within(10), "two attempts");
+
+        var stopping = work.StopAsync(Ct);
+
+        await Poll.UntilAsync(() => work.Released.Count == 1, Timely.Within(10), "the release");
+        finish.SetResult();
+        await stopping;
+        Assert.Equal(AttemptEnd.Done, Assert.Single(work.Recorded).End);
+    }
+
     private sealed record Item(int Attempt) : IDueItem
     {
         public Guid Id { get; } = Guid.NewGuid();

@@ -1,4 +1,3 @@
-using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Mail;
 
 namespace VideoPlatform.Management.Lti;

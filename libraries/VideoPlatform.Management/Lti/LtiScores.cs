@@ -10,7 +10,10 @@ public sealed record ClaimedScore(
     DateTimeOffset ChangedAt,
     bool SharesResults,
     int Attempt
-) : IDueItem;
+) : IDueItem
+{
+    public string LogName => $"{Id} for learning platform {PlatformId}";
+}
 
 /// <summary>Keeps what learners have watched of graded links. Each row is its own outbox, so only the newest score is sent.</summary>
 public sealed class LtiScores(LifecycleDatabase database)

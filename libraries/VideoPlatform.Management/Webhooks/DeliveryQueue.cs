@@ -17,7 +17,10 @@ public sealed record ClaimedDelivery(
     int Attempt,
     long LeaseToken,
     string? TraceParent
-) : IDueItem;
+) : IDueItem
+{
+    public string LogName => $"{Id} of {Event} to webhook {WebhookId}";
+}
 
 /// <summary>The result of an attempt.</summary>
 /// <param name="Trigger">Accepted, Refused, Exhausted or ReceiverGone.</param>
