@@ -13,15 +13,7 @@ internal sealed class GroupAccess(GroupStore groups, OfferLinks links)
         : sent is Group.Member or Group.Manager ? sent
         : null;
 
-    /// <summary>Treats a member like the holder of a viewer's grant, and a manager like an editor.</summary>
-    public static bool May(Caller caller, AccessAction action, Group group)
-    {
-        GrantRole? role =
-            group.Role is null ? null
-            : group.Role == Group.Manager ? GrantRole.Editor
-            : GrantRole.Viewer;
-        return (Caller.PrincipalOf(caller) with { Role = role }).May(action, new(null, Visibility.Private));
-    }
+    public static bool May(Caller caller, AccessAction action, Group group) => Group.Allows(Caller.PrincipalOf(caller), action, group.Role);
 
     public static IResult? RefusalOf(GroupOutcome outcome) =>
         outcome switch

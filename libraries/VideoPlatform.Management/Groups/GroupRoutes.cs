@@ -67,7 +67,7 @@ internal static class GroupRoutes
             return refusal;
         }
 
-        var rows = await groups.ListAsync(caller.UserId, caller.IsAdmin, Tidy(q), page.Below, page.Asked, ct);
+        var rows = await groups.ListAsync(caller.UserId, caller.OnlyOwner is null, Tidy(q), page.Below, page.Asked, ct);
         var (shown, next) = page.Cut(rows, group => group.Id);
         return PlainJson.Answer(new GroupsBody([.. shown.Select(group => BodyOf(caller, group))], next), GroupJson.Default.GroupsBody);
     }

@@ -9,6 +9,16 @@ public sealed record Group(Guid Id, string Name, string? Role, int MemberCount, 
 
     /// <summary>Members and open offers together.</summary>
     public const int MaxSize = 20_000;
+
+    /// <summary>Treats a member like the holder of a viewer's grant, and a manager like an editor.</summary>
+    public static bool Allows(Principal caller, AccessAction action, string? role)
+    {
+        GrantRole? granted =
+            role is null ? null
+            : role == Manager ? GrantRole.Editor
+            : GrantRole.Viewer;
+        return (caller with { Role = granted }).May(action, new(null, Visibility.Private));
+    }
 }
 
 public enum GroupOutcome

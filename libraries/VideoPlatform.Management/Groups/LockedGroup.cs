@@ -16,7 +16,7 @@ internal sealed class LockedGroup(LifecycleTransaction transaction, GroupEditor 
         LockedGroup group = new(transaction, editor);
         return
             await transaction.Connection.ScalarAsync<bool>("select true from groups where id = $1 for no key update", [editor.GroupId], ct)
-            && (editor.IsAdmin || await group.RoleOfAsync(editor.UserId, ct) == Group.Manager)
+            && Group.Allows(new(editor.UserId, editor.IsAdmin), AccessAction.Edit, await group.RoleOfAsync(editor.UserId, ct))
             ? group
             : null;
     }
