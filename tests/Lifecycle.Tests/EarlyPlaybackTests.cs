@@ -8,6 +8,7 @@ using Lifecycle.Store.Objects;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Videos;
 using Lifecycle.Tests.Webhooks;
+using VideoPlatform.Management.Jobs;
 
 namespace Lifecycle.Tests;
 

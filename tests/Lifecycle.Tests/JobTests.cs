@@ -8,6 +8,7 @@ using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Videos;
+using VideoPlatform.Management.Jobs;
 
 namespace Lifecycle.Tests;
 

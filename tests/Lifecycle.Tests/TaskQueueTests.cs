@@ -8,6 +8,7 @@ using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Videos;
 using Npgsql;
 using VideoPlatform.Data;
+using VideoPlatform.Management.Jobs;
 
 namespace Lifecycle.Tests;
 

@@ -7,7 +7,7 @@ namespace Lifecycle.Store.Jobs;
 public static class JobStoreServices
 {
     public static IServiceCollection AddJobStore(this IServiceCollection services) =>
-        services.AddLifecycleDatabase().AddStore<JobStore>().AddStore<JobDependencies>().AddStore<DeadLetters>();
+        services.AddLifecycleDatabase().AddStore<JobStore>().AddStore<JobDependencies>();
 }
 
 public sealed record NewJob(

@@ -37,7 +37,7 @@ internal static class JobRoutes
 
     private static readonly string _codecs = string.Join(", ", TranscodeFormats.AllCodecs);
 
-    public static IServiceCollection AddJobs(this IServiceCollection services) => services.AddSingleton<DownloadConcurrencyLimit>();
+    public static IServiceCollection AddJobs(this IServiceCollection services) => services.AddSingleton<DownloadConcurrencyLimit>().AddSingleton<DeadLetters>();
 
     public static void MapJobs(this IEndpointRouteBuilder routes)
     {

@@ -8,6 +8,7 @@ using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Transitions;
 using Lifecycle.Store.Videos;
 using Lifecycle.Store.Webhooks;
+using VideoPlatform.Management.Jobs;
 using VideoPlatform.Management.Webhooks;
 
 namespace Lifecycle.Tests.Webhooks;

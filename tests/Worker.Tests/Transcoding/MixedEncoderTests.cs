@@ -1,4 +1,5 @@
 using Lifecycle.Store.Jobs;
+using VideoPlatform.Management.Jobs;
 using Worker.Tests.Live;
 
 namespace Worker.Tests.Transcoding;

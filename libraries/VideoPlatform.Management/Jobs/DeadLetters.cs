@@ -1,7 +1,11 @@
+using Lifecycle.Contracts.Jobs;
+using Lifecycle.Contracts.Tasks;
+using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Transitions;
 
-namespace Lifecycle.Store.Jobs;
+namespace VideoPlatform.Management.Jobs;
 
 /// <summary>A task that failed permanently.</summary>
 /// <param name="Detail">The tail of ffmpeg's stderr, or the exception.</param>
