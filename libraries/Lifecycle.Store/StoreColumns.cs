@@ -13,6 +13,7 @@ using Lifecycle.Store.Videos;
 [module: TypeHandler(typeof(JobState), typeof(JobStateColumn))]
 [module: TypeHandler(typeof(JobKind), typeof(JobKindColumn))]
 [module: TypeHandler(typeof(TaskKind), typeof(TaskKindColumn))]
+[module: TypeHandler(typeof(TaskState), typeof(TaskStateColumn))]
 [module: TypeHandler(typeof(EditKind), typeof(EditKindColumn))]
 [module: TypeHandler(typeof(Visibility), typeof(VisibilityColumn))]
 [module: TypeHandler(typeof(StreamStatus), typeof(StreamStatusColumn))]
@@ -42,6 +43,8 @@ internal sealed class JobStateColumn() : ColumnReader<JobState>(JobLifecycle.Tab
 internal sealed class JobKindColumn() : ColumnReader<JobKind>(JobKind.Of);
 
 internal sealed class TaskKindColumn() : ColumnReader<TaskKind>(TaskLifecycle.ParseKind);
+
+internal sealed class TaskStateColumn() : ColumnReader<TaskState>(TaskLifecycle.Table.Parse);
 
 internal sealed class EditKindColumn() : ColumnReader<EditKind>(EditKinds.Of);
 

@@ -97,35 +97,18 @@ public sealed class LifecycleTransaction(
     /// <returns>Null if there is no such video.</returns>
     public Task<LockedVideo?> LockVideoAsync(Guid videoId, CancellationToken ct) =>
         connection.FirstAsync(
-            "select state, sequence, version, upload_token, trace_parent, owner_id from videos where id = $1 for update",
+            "select id, state, sequence, version, upload_token, trace_parent, owner_id from videos where id = $1 for update",
             [videoId],
-            row => new LockedVideo(
-                videoId,
-                VideoLifecycle.Table.Parse(row.GetString(0)),
-                row.GetInt64(1),
-                row.GetInt32(2),
-                row.GetNullable<long?>(3),
-                row.GetNullable<string>(4),
-                row.GetNullable<Guid?>(5)
-            ),
+            row => row.Map(rows => rows.GetRowParser<LockedVideo>()),
             ct
         );
 
     /// <summary>Locks the job's row. The video must be locked first.</summary>
     public Task<LockedJob?> LockJobAsync(Guid jobId, CancellationToken ct) =>
         connection.FirstAsync(
-            "select video_id, kind, state, version, trace_parent, priority, sequence from jobs where id = $1 for update",
+            "select id, video_id, kind, state, version, trace_parent, priority, sequence from jobs where id = $1 for update",
             [jobId],
-            row => new LockedJob(
-                jobId,
-                row.GetGuid(0),
-                JobKind.Of(row.GetString(1)),
-                JobLifecycle.Table.Parse(row.GetString(2)),
-                row.GetInt32(3),
-                row.GetNullable<string>(4),
-                row.GetInt32(5),
-                row.GetInt64(6)
-            ),
+            row => row.Map(rows => rows.GetRowParser<LockedJob>()),
             ct
         );
 

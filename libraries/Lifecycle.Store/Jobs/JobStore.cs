@@ -189,16 +189,7 @@ public sealed class JobStore(LifecycleDatabase database)
             from tasks where job_id = $1 order by ordinal
             """,
             [jobId],
-            row => new TaskDetails(
-                TaskLifecycle.ParseKind(row.GetString(0)),
-                TaskLifecycle.Table.Parse(row.GetString(1)),
-                row.GetDouble(2),
-                row.GetInt32(3),
-                row.GetNullable<string>(4),
-                row.GetNullable<string>(5),
-                row.GetNullable<DateTimeOffset?>(6),
-                row.GetNullable<DateTimeOffset?>(7)
-            ),
+            row => row.Map(rows => rows.GetRowParser<TaskDetails>()),
             ct
         );
 

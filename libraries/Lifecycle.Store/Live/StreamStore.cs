@@ -237,14 +237,7 @@ public sealed class StreamStore(LifecycleDatabase database, FaultPoints faults, 
         await database.Source.ListAsync(
             "select state, entered_at, left_at, attempts, outcome, reason from stream_steps where stream_id = $1 order by sequence",
             [streamId],
-            row => new StreamStep(
-                ProvisionWorkflow.Table.Parse(row.GetString(0)),
-                row.GetDateTime(1),
-                row.GetNullable<DateTime?>(2),
-                row.GetInt32(3),
-                row.GetNullable<string>(4),
-                row.GetNullable<string>(5)
-            ),
+            row => row.Map(rows => rows.GetRowParser<StreamStep>()),
             ct
         );
 

@@ -20,19 +20,9 @@ public sealed record LockedStream(
     public bool IsReadyTold =>
         Status != StreamStatus.Provisioning && Workflow is WorkflowState.RecordCompletion or WorkflowState.WorkflowSucceeded;
 
-    internal const string Columns = "id, status, workflow_state, confirmation, owner_id, video_id, trace_parent";
+    internal const string Columns = "id, status, workflow_state as workflow, confirmation, owner_id, video_id, trace_parent";
 
-    /// <summary>Maps the first seven columns.</summary>
-    internal static LockedStream Map(NpgsqlDataReader row) =>
-        new(
-            row.GetString(0),
-            StreamLifecycle.Table.Parse(row.GetString(1)),
-            ProvisionWorkflow.Table.Parse(row.GetString(2)),
-            row.GetNullable<string>(3),
-            row.GetNullable<Guid?>(4),
-            row.GetGuid(5),
-            row.GetNullable<string>(6)
-        );
+    internal static LockedStream Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<LockedStream>());
 }
 
 /// <summary>A session's row, locked by the current transaction. The stream is locked first.</summary>

@@ -91,16 +91,7 @@ public sealed partial class OutboxRelay(
             order by id for update skip locked limit $1
             """,
             [Limits.OutboxBatch],
-            row => new Row(
-                row.GetInt64(0),
-                row.GetGuid(1),
-                row.GetString(2),
-                row.GetString(3),
-                row.GetString(4),
-                row.GetFieldValue<byte[]>(5),
-                row.GetNullable<string>(6),
-                row.GetNullable<Guid?>(7)
-            ),
+            row => row.Map(rows => rows.GetRowParser<Row>()),
             ct
         );
         if (rows.Count == 0)
@@ -153,7 +144,7 @@ public sealed partial class OutboxRelay(
             ? _activities.StartActivity($"{row.Exchange} relay", ActivityKind.Internal, parent)
             : null;
 
-    private sealed record Row(
+    internal sealed record Row(
         long Id,
         Guid MessageId,
         string Exchange,

@@ -40,20 +40,13 @@ public sealed class CaptionGaps(LifecycleDatabase database)
                 select id, views from ranked r
                 where (select catalogue -> 'audio' <> '[]' from video_versions where video_id = r.id and version = r.version)
                 order by views desc, id desc limit $4)
-            select v.id, v.owner_id, coalesce(v.title, v.file_name), v.privacy, page.views, coalesce((
+            select v.id as video_id, v.owner_id, coalesce(v.title, v.file_name) as title, v.privacy as visibility, page.views, coalesce((
                 select case when {IsForced} then 'forced' when c.origin = 'automatic' then 'automatic' else 'live' end
-                {Tracks} order by {IsForced}, c.origin limit 1), 'none')
+                {Tracks} order by {IsForced}, c.origin limit 1), 'none') as reason
             from page join videos v using (id) order by page.views desc, v.id desc
             """,
             [ownerId, views, id, limit],
-            row => new CaptionGap(
-                row.GetGuid(0),
-                row.GetNullable<Guid?>(1),
-                row.GetNullable<string>(2),
-                row.GetString(3),
-                row.GetInt64(4),
-                row.GetString(5)
-            ),
+            row => row.Map(rows => rows.GetRowParser<CaptionGap>()),
             ct
         );
     }

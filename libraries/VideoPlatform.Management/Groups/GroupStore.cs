@@ -34,7 +34,8 @@ public enum GroupOutcome
 public sealed class GroupStore(LifecycleDatabase database)
 {
     private const string Select = """
-        select g.id, g.name, m.role, (select count(*)::integer from group_members where group_id = g.id), g.created_at, m.listed_name
+        select g.id, g.name, m.role, (select count(*)::integer from group_members where group_id = g.id) as member_count,
+            g.created_at, m.listed_name
         from groups g left join group_members m on m.group_id = g.id and m.user_id = $1
         """;
 
@@ -64,15 +65,7 @@ public sealed class GroupStore(LifecycleDatabase database)
     public Task<GroupOutcome> DeleteAsync(Guid id, CancellationToken ct) =>
         ChangeAsync("group.delete", "delete from groups where id = $1 returning name", [id], ct);
 
-    private static Group Map(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            row.GetString(1),
-            row.GetNullable<string>(2),
-            row.GetInt32(3),
-            row.GetFieldValue<DateTimeOffset>(4),
-            row.GetNullable<string>(5)
-        );
+    private static Group Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<Group>());
 
     /// <param name="parameters">The first is the group's id.</param>
     private async Task<GroupOutcome> ChangeAsync(string action, string sql, object[] parameters, CancellationToken ct)

@@ -28,7 +28,8 @@ public sealed class MemberStore(LifecycleDatabase database)
     public async Task<IReadOnlyList<GroupMember>> ListAsync(GroupEditor editor, string part, Guid? below, int most, CancellationToken ct) =>
         await database.Source.ListAsync(
             $"""
-            select u.id, shown.email, {IsVerified}, u.display_name, m.role, m.by_sso, m.created_at, m.listed_name
+            select u.id as user_id, shown.email, {IsVerified} as is_verified, u.display_name, m.role, m.by_sso as is_by_sso,
+                m.created_at, m.listed_name
             from group_members m join users u on u.id = m.user_id,
                 lateral (select case when $2 or not m.hides_email then u.email end) shown (email)
             where m.group_id = $1 and ($4::uuid is null or m.user_id < $4)
@@ -36,16 +37,7 @@ public sealed class MemberStore(LifecycleDatabase database)
             order by m.user_id desc limit $5
             """,
             [editor.GroupId, editor.IsAdmin, part, below, most],
-            row => new GroupMember(
-                row.GetGuid(0),
-                row.GetNullable<string>(1),
-                row.GetBoolean(2),
-                row.GetNullable<string>(3),
-                row.GetString(4),
-                row.GetBoolean(5),
-                row.GetFieldValue<DateTimeOffset>(6),
-                row.GetNullable<string>(7)
-            ),
+            row => row.Map(rows => rows.GetRowParser<GroupMember>()),
             ct
         );
 
