@@ -26,6 +26,10 @@ public static partial class TimeText
         return parts.Length <= 3 && double.IsFinite(seconds) ? Math.Round(seconds, 3) : null;
     }
 
-    [GeneratedRegex(@"^(?=.)((?<h>[0-9]+)h)?((?<m>[0-9]+)m)?((?<s>[0-9]+(\.[0-9]+)?)s?)?$", RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(
+        @"^(?=.)((?<h>[0-9]+)h)?((?<m>[0-9]+)m)?((?<s>[0-9]+(\.[0-9]+)?)s?)?$",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture,
+        1000
+    )]
     private static partial Regex WithUnits();
 }

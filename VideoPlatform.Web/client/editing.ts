@@ -2,8 +2,8 @@
 import './described-upload.ts';
 import { refresh } from './parts.js';
 import { t } from './texts.js';
-import { toast } from './toast.js';
 import { timeOf } from './time.ts';
+import { toast } from './toast.js';
 import './trim/timeline.ts';
 
 const maxImageBytes = 10 * 1024 * 1024;

@@ -229,7 +229,15 @@ public abstract partial class DueWork<T>(string name, PollPace pace, TimeProvide
     private static partial class Log
     {
         [LoggerMessage("{Work} {Id} failed in attempt {Attempt} ({End}): {Reason}")]
-        public static partial void Failed(ILogger logger, LogLevel level, string work, string id, int attempt, AttemptEnd end, string reason);
+        public static partial void Failed(
+            ILogger logger,
+            LogLevel level,
+            string work,
+            string id,
+            int attempt,
+            AttemptEnd end,
+            string reason
+        );
 
         [LoggerMessage(LogLevel.Error, "{Work} {Id} failed unexpectedly")]
         public static partial void Broke(ILogger logger, Exception exception, string work, string id);

@@ -1,8 +1,6 @@
 using Lifecycle.Contracts.Media;
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Contracts.Webhooks;
 using Lifecycle.Store;
-using Lifecycle.Store.Accounts;
 using VideoPlatform.Management;
 
 // As in StoreColumns.cs, for the rows of this project.

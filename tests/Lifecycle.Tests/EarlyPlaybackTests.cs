@@ -3,7 +3,6 @@ using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Contracts.Tasks;
 using Lifecycle.Contracts.Videos;
-using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Videos;

@@ -3,7 +3,6 @@ using System.Diagnostics;
 using Lifecycle.Contracts;
 using Lifecycle.Contracts.Tasks;
 using Lifecycle.Contracts.Videos;
-using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Videos;
 using Npgsql;

@@ -2,8 +2,8 @@
 import type { Editor } from '../drafts.ts';
 import { post } from '../post.js';
 import { t } from '../texts.js';
-import { toast } from '../toast.js';
 import { secondsOf, timeOf } from '../time.ts';
+import { toast } from '../toast.js';
 import { type Cue, fetchCues, plainOf, unescaped, webVttOf } from './cues.ts';
 import { folded } from './folding.ts';
 import { type EditedCue, edited, merge } from './merge.ts';

@@ -1,7 +1,7 @@
 // The handles of a trim. They are range inputs over thumbnails, and follow the form's fields, which also work without them.
 import { cues } from '../storyboard.js';
-import { showDividedCues } from './divided.ts';
 import { secondsOf, timeOf } from '../time.ts';
+import { showDividedCues } from './divided.ts';
 
 const minSeconds = 0.5;
 const keySteps: Record<string, number> = { ArrowLeft: -0.1, ArrowDown: -0.1, ArrowRight: 0.1, ArrowUp: 0.1, PageDown: -5, PageUp: 5 };

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Media;
-using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Limiting;
 

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Addresses;
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Limiting;
 using Microsoft.AspNetCore.Identity;

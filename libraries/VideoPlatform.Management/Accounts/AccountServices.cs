@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Live;
 using Microsoft.AspNetCore.Identity;
 using VideoPlatform.Management.Limiting;

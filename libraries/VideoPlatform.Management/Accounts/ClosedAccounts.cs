@@ -1,5 +1,3 @@
-using Lifecycle.Contracts.Videos;
-
 namespace VideoPlatform.Management.Accounts;
 
 /// <summary>

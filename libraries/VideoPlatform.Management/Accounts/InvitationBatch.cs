@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Addresses;
-using Lifecycle.Store.Accounts;
 using VideoPlatform.Management.Mail;
 using VideoPlatform.Management.Requests;
 

@@ -1,6 +1,3 @@
-using Lifecycle.Contracts.Videos;
-using Lifecycle.Store.Accounts;
-
 namespace VideoPlatform.Management.Accounts;
 
 /// <summary>Makes accounts for the people of learning platforms, and takes back what launches have given to an account.</summary>

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using VideoPlatform.Management.Branding;
 using VideoPlatform.ServiceDefaults.Languages;
 

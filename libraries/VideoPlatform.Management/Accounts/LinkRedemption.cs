@@ -1,5 +1,3 @@
-using Lifecycle.Store.Accounts;
-
 namespace VideoPlatform.Management.Accounts;
 
 public enum AdmissionRefusal

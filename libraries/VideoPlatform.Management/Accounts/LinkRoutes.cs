@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Addresses;
-using Lifecycle.Store.Accounts;
 using Microsoft.AspNetCore.Identity;
 using VideoPlatform.Management.Requests;
 

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Addresses;
-using Lifecycle.Store.Accounts;
 
 namespace VideoPlatform.Management.Accounts;
 

@@ -1,5 +1,3 @@
-using Lifecycle.Store.Accounts;
-
 namespace VideoPlatform.Management.Accounts;
 
 /// <summary>An account whose rights can be reduced in the current transaction. No admin can lose the role meanwhile.</summary>

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Limiting;
 
 namespace VideoPlatform.Management.Accounts;

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Texts;
-using Lifecycle.Store.Accounts;
 using Microsoft.AspNetCore.Identity;
 
 namespace VideoPlatform.Management.Accounts;

@@ -1,5 +1,3 @@
-using Lifecycle.Store.Accounts;
-
 namespace VideoPlatform.Management.Accounts;
 
 /// <summary>Shows that the caller has an offer's link.</summary>

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Lifecycle.Contracts.Addresses;
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Limiting;
 using Microsoft.AspNetCore.Identity;
 

@@ -1,5 +1,3 @@
-using Lifecycle.Store.Accounts;
-
 namespace VideoPlatform.Management.Accounts;
 
 /// <summary>What an admin changes. Null leaves a value unchanged.</summary>

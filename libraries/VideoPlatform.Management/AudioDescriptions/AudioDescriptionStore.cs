@@ -1,8 +1,6 @@
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Media;
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.AudioDescriptions;
-using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Transitions;
 

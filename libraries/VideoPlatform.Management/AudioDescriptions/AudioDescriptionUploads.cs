@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Storage;
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Lifecycle.Contracts.Videos;
 using VideoPlatform.Management.Courses;
 using VideoPlatform.Management.Playlists;
 using VideoPlatform.Management.Requests;

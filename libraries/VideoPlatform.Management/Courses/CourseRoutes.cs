@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Courses;

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Lifecycle.Contracts.Media;
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Playback;
 using VideoPlatform.Management.Limiting;

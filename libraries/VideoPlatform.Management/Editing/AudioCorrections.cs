@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Media;
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Versions;

@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Messaging;
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Messaging;
 using VideoPlatform.Management.Offers;
 

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using VideoPlatform.Management.Offers;
 
 namespace VideoPlatform.Management.Groups;

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Addresses;
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Limiting;
 using VideoPlatform.Management.Offers;
 

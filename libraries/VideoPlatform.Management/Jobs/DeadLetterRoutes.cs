@@ -1,5 +1,3 @@
-using Lifecycle.Store.Jobs;
-
 namespace VideoPlatform.Management.Jobs;
 
 /// <summary>Routes of <c>/api/v1/dlq</c>: permanently failed jobs of the caller's videos. Admins see all of them.</summary>

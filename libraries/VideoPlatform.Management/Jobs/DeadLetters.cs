@@ -1,6 +1,5 @@
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Tasks;
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Transitions;

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Jobs;
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Workers;
 using VideoPlatform.Management.Downloads;
@@ -37,7 +36,8 @@ internal static class JobRoutes
 
     private static readonly string _codecs = string.Join(", ", TranscodeFormats.AllCodecs);
 
-    public static IServiceCollection AddJobs(this IServiceCollection services) => services.AddSingleton<DownloadConcurrencyLimit>().AddSingleton<DeadLetters>();
+    public static IServiceCollection AddJobs(this IServiceCollection services) =>
+        services.AddSingleton<DownloadConcurrencyLimit>().AddSingleton<DeadLetters>();
 
     public static void MapJobs(this IEndpointRouteBuilder routes)
     {

@@ -1,5 +1,3 @@
-using Lifecycle.Store.Accounts;
-
 namespace VideoPlatform.Management.Languages;
 
 /// <summary>Keeps the language that an account has chosen, as a BCP 47 tag. Null means no choice.</summary>

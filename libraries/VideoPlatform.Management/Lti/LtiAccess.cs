@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using Lifecycle.Store.Accounts;
 
 namespace VideoPlatform.Management.Lti;
 

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Limiting;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Branding;

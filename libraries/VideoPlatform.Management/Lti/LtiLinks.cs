@@ -1,4 +1,3 @@
-using Lifecycle.Contracts.Videos;
 using VideoPlatform.Management.Sharing;
 
 namespace VideoPlatform.Management.Lti;

@@ -1,5 +1,3 @@
-using Lifecycle.Contracts.Videos;
-using Lifecycle.Store.Accounts;
 using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Lti;

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Live;
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Live;
 using Lifecycle.Store.Moderation;

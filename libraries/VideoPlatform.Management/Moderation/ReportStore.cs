@@ -1,4 +1,3 @@
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Descriptions;
 
 namespace VideoPlatform.Management.Moderation;

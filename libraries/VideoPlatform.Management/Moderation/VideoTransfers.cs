@@ -1,4 +1,3 @@
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Limiting;
 using VideoPlatform.Management.Accounts;

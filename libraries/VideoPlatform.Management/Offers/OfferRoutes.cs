@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using Microsoft.AspNetCore.Identity;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Limiting;

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Playlists;
 using VideoPlatform.Management.Requests;
 using VideoPlatform.Management.Videos;

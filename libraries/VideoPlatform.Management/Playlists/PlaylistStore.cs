@@ -1,4 +1,3 @@
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Contracts.Webhooks;
 using Lifecycle.Store.Playlists;
 using Lifecycle.Store.Webhooks;

@@ -1,4 +1,3 @@
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Playback;
 using VideoPlatform.Management.Videos;
 

@@ -1,5 +1,3 @@
-using Lifecycle.Store.Accounts;
-
 namespace VideoPlatform.Management.Sharing;
 
 /// <summary>Reads grants, and finds those whom an owner names. Names match only as a whole, so accounts cannot be searched.</summary>

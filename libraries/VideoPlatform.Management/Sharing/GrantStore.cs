@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Offers;
 

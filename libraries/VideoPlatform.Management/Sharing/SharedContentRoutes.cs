@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Live;
 using Lifecycle.Store.Playback;

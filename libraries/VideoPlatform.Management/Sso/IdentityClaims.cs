@@ -1,5 +1,3 @@
-using Lifecycle.Store.Accounts;
-
 namespace VideoPlatform.Management.Sso;
 
 /// <summary>What the provider says about a person.</summary>

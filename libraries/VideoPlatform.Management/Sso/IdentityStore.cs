@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using VideoPlatform.Management.Accounts;
 
 namespace VideoPlatform.Management.Sso;

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Addresses;
-using Lifecycle.Store.Accounts;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Groups;
 using VideoPlatform.Management.Offers;

@@ -1,6 +1,4 @@
 using Lifecycle.Contracts.Media;
-using Lifecycle.Contracts.Videos;
-using Lifecycle.Store.Accounts;
 using VideoPlatform.Management.Chapters;
 
 namespace VideoPlatform.Management.Videos;

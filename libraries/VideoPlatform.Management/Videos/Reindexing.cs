@@ -1,4 +1,3 @@
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Descriptions;
 

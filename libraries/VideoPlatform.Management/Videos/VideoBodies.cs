@@ -1,7 +1,5 @@
 using System.Text.Json.Nodes;
 using Lifecycle.Contracts.Media;
-using Lifecycle.Contracts.Videos;
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Moderation;
 using VideoPlatform.Media;

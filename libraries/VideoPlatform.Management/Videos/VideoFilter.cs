@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Descriptions;
 
 namespace VideoPlatform.Management.Videos;

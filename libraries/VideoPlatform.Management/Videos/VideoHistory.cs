@@ -1,5 +1,3 @@
-using Lifecycle.Contracts.Videos;
-
 namespace VideoPlatform.Management.Videos;
 
 /// <param name="Status">pending, processing, ready, failed or deleted.</param>

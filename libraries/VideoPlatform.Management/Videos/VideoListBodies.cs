@@ -1,4 +1,3 @@
-using Lifecycle.Store.Accounts;
 using Lifecycle.Store.Analytics;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Moderation;

@@ -1,4 +1,3 @@
-using Lifecycle.Contracts.Videos;
 using Microsoft.AspNetCore.Mvc;
 
 namespace VideoPlatform.Management.Videos;

@@ -1,5 +1,4 @@
 using Lifecycle.Contracts.Media;
-using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Edge;
 using Lifecycle.Store.Moderation;
 

@@ -75,7 +75,12 @@ public sealed class DataFormatTests(Servers servers)
         // Not through the store's sessions, which read only today's format.
         await using NpgsqlConnection connection = new($"{store.ConnectionStrings["ConnectionStrings:videodb"]};Pooling=false");
         await connection.OpenAsync(Ct);
-        await using LifecycleTransaction transaction = new(connection, await connection.BeginTransactionAsync(Ct), store.Get<OutboxSignal>(), store.Get<WebhookSignal>());
+        await using LifecycleTransaction transaction = new(
+            connection,
+            await connection.BeginTransactionAsync(Ct),
+            store.Get<OutboxSignal>(),
+            store.Get<WebhookSignal>()
+        );
         await transaction.UseAsync(feature, Ct);
         await (commits ? transaction.CommitAsync(Ct) : Task.CompletedTask);
     }

@@ -3,7 +3,6 @@ using Lifecycle.Contracts;
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Tasks;
 using Lifecycle.Contracts.Webhooks;
-using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Tasks;
 using Lifecycle.Store.Transitions;
 using Lifecycle.Store.Videos;

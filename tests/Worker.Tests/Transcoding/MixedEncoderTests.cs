@@ -1,4 +1,3 @@
-using Lifecycle.Store.Jobs;
 using VideoPlatform.Management.Jobs;
 using Worker.Tests.Live;
 
