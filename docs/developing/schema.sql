@@ -1276,7 +1276,7 @@ create table site (
     privacy_url text,
     terms_url text,
     logo bytea,
-    logo_version text default "left"(encode(sha256(logo), 'hex'::text), 16),
+    logo_version text generated always as ("left"(encode(sha256(logo), 'hex'::text), 16)) stored,
     PRIMARY KEY (is_only),
     CHECK (is_only)
 );

@@ -1,3 +1,4 @@
+using System.Runtime.Intrinsics.X86;
 using Lifecycle.Contracts.Jobs;
 using VideoPlatform.Media.Ffmpeg;
 
@@ -96,10 +97,12 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
         // Without force-cfr, x264 declares its time base as the frame rate, and GStreamer gives each frame a duration of 11 µs.
         var declared = DeclaresRate ? ":force-cfr=1" : "";
         var order = AllowsBFrames ? "" : ":bframes=0";
+        // With AVX-512, x264 reads uninitialized memory, and the same frames can get other bytes.
+        var processor = Avx512F.IsSupported ? ":asm=AVX2" : "";
         return codec switch
         {
             "libx264" => $"-preset {preset} -profile:v high -level:v {rendition.Level} {capped}"
-                + $" -x264-params open_gop=0:scenecut=0:{timing}{declared}"
+                + $" -x264-params open_gop=0:scenecut=0:{timing}{declared}{processor}"
                 + $"{(rendition.Encoding.Tuning is { } tuning ? $":{tuning}" : "")}{order}",
             "libx265" => $"-preset {preset} -tag:v hvc1 {capped}"
                 + $" -x265-params log-level=error:open-gop=0:scenecut=0:info=0:pools={Threads}:frame-threads=1:{timing}{order}",

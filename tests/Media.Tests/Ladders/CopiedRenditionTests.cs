@@ -1,6 +1,7 @@
 using System.Text;
 using Media.Tests.Kinds;
 using VideoPlatform.Media;
+using VideoPlatform.Media.Encoders;
 
 namespace Media.Tests.Ladders;
 
@@ -44,6 +45,30 @@ public sealed class CopiedRenditionTests
 
         static Task<string> HashAsync(string path) =>
             Tool.CheckedAsync("ffmpeg", ["-i", path, .. "-v error -fps_mode passthrough -f md5 -".Split(' ')]);
+    }
+
+    [Fact]
+    public async Task A_rendition_has_the_same_bytes_whatever_the_encoders_memory_held()
+    {
+        var source = await Clips.MakeAsync("mp4", Encode, Sources.Picture("25", 1, size: "428x240"));
+        var plan = await Pipeline.PlanAsync(source, new MediaSettings().ForStreaming(namesRungs: true));
+        string[] command =
+        [
+            "ffmpeg",
+            "-v",
+            "error",
+            "-i",
+            source,
+            .. EncoderProfile.ForFile(plan.Settings).Video(plan.Video!.Renditions[^1], 25, null),
+        ];
+        HashSet<string> hashes = [];
+
+        foreach (var filler in (int[])[0, 1, 77, 165])
+        {
+            hashes.Add(await Tool.CheckedAsync("env", [$"MALLOC_PERTURB_={filler}", .. command, "-f", "md5", "-"]));
+        }
+
+        Assert.StartsWith("MD5=", Assert.Single(hashes), StringComparison.Ordinal);
     }
 
     [Fact]
