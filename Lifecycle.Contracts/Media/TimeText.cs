@@ -6,7 +6,7 @@ namespace Lifecycle.Contracts.Media;
 /// <summary>Reads a position in a video as people type it. Caption files have the grammars of their formats.</summary>
 public static partial class TimeText
 {
-    /// <summary>Reads <c>1:04:05</c>, <c>4:05.25</c>, <c>1h4m5s</c> or plain seconds, with a point or a comma, to the millisecond.</summary>
+    /// <summary>Reads <c>1:04:05</c>, <c>4:05.25</c>, <c>1h4m5s</c> or seconds, with a point or a comma, to the millisecond.</summary>
     /// <returns><see langword="null"/> if it is not a time.</returns>
     public static double? SecondsOf(string text)
     {

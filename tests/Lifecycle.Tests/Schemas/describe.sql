@@ -21,7 +21,7 @@ select text from (
     union all select 1, 0, relname, format(E'create sequence %I;\n', relname) from pg_class c
     where relnamespace = 'public'::regnamespace and relkind = 'S' and not exists (select from pg_depend where objid = c.oid and deptype in ('a', 'i'))
     union all select 1, 0, typname, format(E'create domain %I as %s %s;\n', typname, format_type(typbasetype, typtypmod),
-        (select string_agg(pg_get_constraintdef(oid, true), ' ' order by conname) from pg_constraint where contypid = t.oid))
+        (select string_agg(replace(pg_get_constraintdef(oid, true), ' NOT VALID', ''), ' ' order by conname) from pg_constraint where contypid = t.oid))
     from pg_type t where typnamespace = 'public'::regnamespace and typtype = 'd'
     union all select 4, oid::bigint, relname, format(E'create view %I as\n%s\n', relname, pg_get_viewdef(oid, true))
     from pg_class where relnamespace = 'public'::regnamespace and relkind = 'v'
