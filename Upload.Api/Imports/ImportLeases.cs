@@ -1,3 +1,4 @@
+using Dapper;
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Database;
 using Lifecycle.Store.Limiting;
@@ -41,18 +42,11 @@ public sealed class ImportLeases(LifecycleDatabase database, Quotas quotas, IOpt
             await using var transaction = await database.BeginAsync(ct);
             var due = await transaction.Connection.FirstAsync(
                 $"""
-                select id, video_id, token, attempts, reason, {OwnerMayUpload} from imports i
+                select id, video_id, token, attempts, reason, {OwnerMayUpload} as owner_may_upload from imports i
                 where due <= now() and owner_id <> all($1) order by due limit 1 for update skip locked
                 """,
                 [busyOwners],
-                row => new Due(
-                    row.GetGuid(0),
-                    row.GetGuid(1),
-                    row.GetInt64(2),
-                    row.GetInt32(3),
-                    row.GetNullable<string>(4),
-                    row.GetBoolean(5)
-                ),
+                row => row.Map(rows => rows.GetRowParser<Due>()),
                 ct
             );
             if (due is null)
@@ -190,5 +184,5 @@ public sealed class ImportLeases(LifecycleDatabase database, Quotas quotas, IOpt
         );
     }
 
-    private sealed record Due(Guid Id, Guid VideoId, long Token, int Attempts, string? Reason, bool OwnerMayUpload);
+    internal sealed record Due(Guid Id, Guid VideoId, long Token, int Attempts, string? Reason, bool OwnerMayUpload);
 }

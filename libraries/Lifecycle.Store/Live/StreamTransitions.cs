@@ -44,15 +44,9 @@ public sealed class StreamTransitions(IOptions<StreamOptions> options)
     /// <returns>The session, or <see langword="null"/> if the stream has none.</returns>
     public static Task<LockedSession?> LockSessionAsync(LifecycleTransaction transaction, string streamId, CancellationToken ct) =>
         transaction.Connection.FirstAsync(
-            "select state, lease_token, generation, media_milliseconds from live_sessions where stream_id = $1 for update",
+            "select stream_id, state, lease_token, generation, media_milliseconds from live_sessions where stream_id = $1 for update",
             [streamId],
-            row => new LockedSession(
-                streamId,
-                LiveSessionLifecycle.Table.Parse(row.GetString(0)),
-                row.GetNullable<long?>(1),
-                row.GetInt32(2),
-                row.GetInt64(3)
-            ),
+            row => row.Map(rows => rows.GetRowParser<LockedSession>()),
             ct
         );
 

@@ -144,12 +144,13 @@ public sealed partial class VideoStore(LifecycleDatabase database)
     public async Task<IReadOnlyList<VideoStatus>> ChangesAfterAsync(Guid videoId, long sequence, CancellationToken ct) =>
         await database.Source.ListAsync(
             """
-            select h.video_id, h.state, h.sequence, h.at, v.failure_category, h.reason, (h.state = 'READY')::int::float8
+            select h.video_id, h.state, h.sequence, h.at, v.failure_category, h.reason as failure_reason,
+                (h.state = 'READY')::int::float8 as progress, false as is_playable, false as is_seekable, null::text[] as resource
             from video_history h join videos v on v.id = h.video_id
             where h.video_id = $1 and h.sequence > $2 and h.state = any($3) order by h.sequence
             """,
             [videoId, sequence, (string[])[.. VideoLifecycle.VisibleNames, VideoLifecycle.Table.NameOf(VideoState.Deleted)]],
-            MapStatus,
+            row => row.Map(rows => rows.GetRowParser<VideoStatus>()),
             ct
         );
 
@@ -215,17 +216,6 @@ public sealed partial class VideoStore(LifecycleDatabase database)
         var (video, fields) = (row.Map(rows => rows.GetRowParser<VideoDetails>(), nameof(VideoDetails.Fields)), OwnerFields.Read(row));
         return video with { Fields = fields, Resource = video.Resource with { AllowsDownload = fields.AllowsDownload } };
     }
-
-    private static VideoStatus MapStatus(NpgsqlDataReader row) =>
-        new(
-            row.GetGuid(0),
-            VideoLifecycle.Table.Parse(row.GetString(1)),
-            row.GetInt64(2),
-            row.GetFieldValue<DateTimeOffset>(3),
-            row.GetNullable<string>(4),
-            row.GetNullable<string>(5),
-            row.GetDouble(6)
-        );
 }
 
 /// <summary>The documents are JSON, and null until the first version is READY.</summary>

@@ -104,7 +104,8 @@ public sealed class StatisticsReader(LifecycleDatabase database)
     public async Task<IReadOnlyList<WorkerStatistics>> ReadWorkersAsync(CancellationToken ct) =>
         await database.Source.ListAsync(
             """
-            select w.id, w.last_seen >= now() - $1, w.last_seen, held.job_id, held.owner_id, coalesce(done.jobs, 0)
+            select w.id, w.last_seen >= now() - $1 as is_healthy, w.last_seen, held.job_id, held.owner_id,
+                coalesce(done.jobs, 0) as processed_jobs
             from workers w
             left join (
                 select distinct on (t.worker_id) t.worker_id, t.job_id, v.owner_id from tasks t join videos v on v.id = t.video_id
@@ -114,14 +115,7 @@ public sealed class StatisticsReader(LifecycleDatabase database)
             where w.last_seen > now() - $2 order by length(w.id), w.id
             """,
             [WorkerRegistry.OfflineAfter, WorkerRegistry.ForgottenAfter],
-            row => new WorkerStatistics(
-                row.GetString(0),
-                row.GetBoolean(1),
-                row.GetFieldValue<DateTimeOffset>(2),
-                row.GetNullable<Guid?>(3),
-                row.GetNullable<Guid?>(4),
-                row.GetInt64(5)
-            ),
+            row => row.Map(rows => rows.GetRowParser<WorkerStatistics>()),
             ct
         );
 }

@@ -70,18 +70,13 @@ public sealed class DeliveryLog(LifecycleDatabase database, WebhookSignal signal
     {
         var attempts = await database.Source.ListAsync(
             """
-            select a.at, a.status, a.latency_ms, a.error, coalesce(d.lease_token = a.lease_token and d.lease_until > now(), false)
+            select a.at, a.status, a.latency_ms, a.error,
+                coalesce(d.lease_token = a.lease_token and d.lease_until > now(), false) as is_running
             from webhook_attempts a join webhook_deliveries d on d.id = a.delivery_id
             where a.delivery_id = $1 order by a.lease_token desc limit $2
             """,
             [id, MaxAttempts],
-            row => new DeliveryAttempt(
-                row.GetFieldValue<DateTimeOffset>(0),
-                row.GetNullable<int?>(1),
-                row.GetNullable<int?>(2),
-                row.GetNullable<string>(3),
-                row.GetBoolean(4)
-            ),
+            row => row.Map(rows => rows.GetRowParser<DeliveryAttempt>()),
             ct
         );
         attempts.Reverse();
