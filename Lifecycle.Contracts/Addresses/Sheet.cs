@@ -83,11 +83,18 @@ public static class Sheet
     private static (int Rows, int Cells) ScoreOf(List<SheetRow> rows)
     {
         var split = rows.FindAll(row => row.Cells.Length > 1);
-        return (
-            split.Count(row => Array.Exists(row.Cells, cell => AddressCell.HasAtSign(cell) && !cell.AsSpan().ContainsAny(Separators)))
-                + split.Count,
-            split.Sum(row => row.Cells.Length)
-        );
+        return (split.Count(HasLoneAddress) + split.Count, split.Sum(row => row.Cells.Length));
+
+        static bool HasLoneAddress(SheetRow row) =>
+            row
+                .Cells.Where(
+                    (cell, index) => AddressCell.HasAtSign(cell) && !cell.AsSpan().ContainsAny(Separators) && !IsRest(row[index + 1])
+                )
+                .Any();
+
+        // What a wrong split leaves of "ada@school.example,de|7b".
+        static bool IsRest(string cell) =>
+            cell.AsSpan().IndexOfAny(Separators) is > 0 and var end && cell[..end].All(char.IsAsciiLetterLower);
     }
 
     /// <summary>Commas and semicolons also stand between the addresses of a mail, and in typing errors.</summary>

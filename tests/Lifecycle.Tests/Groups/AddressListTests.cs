@@ -72,6 +72,7 @@ public sealed class AddressListTests
     [InlineData("Name,Email,Notes\nAda,a@x.de,\"Mother, Eva, at\np@y.de\"", "Email", "1 header, 2 a@x.de")]
     [InlineData("To: A <a@x.de>; B <b@x.de>\nCc: C <c@x.de>; D <d@x.de>", null, "1 a@x.de, 1 b@x.de, 2 c@x.de, 2 d@x.de")]
     [InlineData("Cy Dorn Cy.Dorn@x.de\nLu van Berg lu.berg@x.de", null, "1 Cy.Dorn@x.de, 2 lu.berg@x.de")]
+    [InlineData("Email|Class\na@x.co,uk|7b\nb@x.co,uk|7b", "1", "1 header, 2 invalid, 3 invalid")]
     public void Every_line_is_accounted_for(string text, string? column, string expected) =>
         Assert.Equal(
             expected,
