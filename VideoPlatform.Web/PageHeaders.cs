@@ -22,7 +22,7 @@ internal static partial class PageHeaders
             (context, next) =>
             {
                 var isEmbedded = context.Request.Path.StartsWithSegments(EmbedCodes.Prefix, StringComparison.Ordinal);
-                var isLaunched = context.Request.Path.StartsWithSegments(LtiRequests.Prefix, StringComparison.Ordinal);
+                var isLaunched = context.IsLaunched();
                 var captures = context.Request.Path.Value?.Split('/') is ["", "live" or "channels", _, ..] ? "self" : ""; // for "Go live"
                 context.Response.OnStarting(() =>
                 {

@@ -38,6 +38,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ["webhookId"] = ("The webhook's id.", Problems.UnknownWebhook),
         ["deliveryId"] = ("The delivery's id.", Problems.UnknownDelivery),
         ["platformId"] = ("The learning platform's id.", Problems.UnknownLtiPlatform),
+        ["courseId"] = ("The course_id of a use.", Problems.UnknownLtiUse),
         ["useId"] = ("The id of a course's use.", Problems.UnknownLtiUse),
         ["sessionId"] = ("The upload_session_id from the response to the upload.", Problems.UnknownUpload),
         ["tokenId"] = ("The upload token's id.", Problems.UnknownUploadToken),

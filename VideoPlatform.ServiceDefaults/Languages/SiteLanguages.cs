@@ -26,7 +26,11 @@ public static class SiteLanguages
     public static Language? Find(string? tag) =>
         Offered.FirstOrDefault(language => language.Tag.Equals(tag, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Chooses by <c>Accept-Language</c>. A request for <c>de-AT</c> gets any German if there is none for Austria.</summary>
+    /// <summary><c>de-AT</c> and <c>de_at</c> get any German if there is none for Austria.</summary>
+    public static Language? NearestTo(string tag) =>
+        Find(tag.Replace('_', '-')) ?? Offered.FirstOrDefault(language => PrimaryOf(language.Tag) == PrimaryOf(tag));
+
+    /// <summary>Chooses by <c>Accept-Language</c>.</summary>
     /// <returns>Null if the request accepts none of the languages.</returns>
     public static Language? AcceptedBy(HttpRequest request) =>
         request
@@ -34,11 +38,10 @@ public static class SiteLanguages
             .AcceptLanguage.Take(MaxAccepted)
             .Where(range => range.Quality is not 0)
             .OrderByDescending(range => range.Quality ?? 1)
-            .Select(range => $"{range.Value}")
-            .Select(tag => Find(tag) ?? Offered.FirstOrDefault(language => PrimaryOf(language.Tag) == PrimaryOf(tag)))
+            .Select(range => NearestTo($"{range.Value}"))
             .FirstOrDefault(language => language is not null);
 
-    private static string PrimaryOf(string tag) => tag.Split('-')[0].ToLowerInvariant();
+    private static string PrimaryOf(string tag) => tag.Split('-', '_')[0].ToLowerInvariant();
 
     private static IReadOnlyList<PoEntry> Read(string file)
     {

@@ -30,6 +30,20 @@ internal static class LtiActions
             await api.Client.DeleteLtiPlatformAsync(id, context.RequestAborted);
             return context.Done("Deleted.");
         });
+        own.MapPost("/lti/platforms/{id:guid}/check", async (HttpContext context, PlatformApi api, Guid id) =>
+        {
+            await api.Client.CheckLtiPlatformAsync(id, context.RequestAborted);
+            return context.Done("The keys work.");
+        });
+        own.MapPost("/lti/courses/{id:guid}/allow", async (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
+        {
+            using var allowed = await api.SendAsync(
+                HttpMethod.Post,
+                $"/api/v1/lti/courses/{id}/grants",
+                new { useIds = $"{form["uses"]}" }
+            );
+            return context.Done("Saved.", "/account/courses");
+        });
         own.MapPost("/lti/uses/{id:guid}/allow", async (HttpContext context, PlatformApi api, Guid id) =>
         {
             await api.Client.AllowLtiUseAsync(id, context.RequestAborted);

@@ -13,6 +13,9 @@ internal static class PageLanguage
 
     public static Language? ChoiceOf(HttpContext context) => Find(context.Request.Cookies[Cookie]);
 
+    /// <summary>Replaces the language for the rest of this request.</summary>
+    public static void Use(Language? language) => _current.Value = language ?? Current;
+
     public static async Task ApplyAsync(HttpContext context, RequestDelegate next)
     {
         _current.Value = ChoiceOf(context) ?? SiteLanguages.AcceptedBy(context.Request) ?? SiteLanguages.English;

@@ -3,6 +3,20 @@ set check_function_bodies = off;
 
 create sequence lease_tokens;
 
+CREATE OR REPLACE FUNCTION public.add_hundredths(score uuid, video uuid, parts text)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+    insert into lti_progress as kept (score_id, video_id, source_key, played)
+    select (select o.id from lti_scores s join lti_scores o using (identity_id, group_id, line_item) where s.id = score order by 1 limit 1),
+        v.id, coalesce(p.source_key, ''),
+        range_agg(int4range((1000 * p.range_start + 10 * seconds * (n - 1))::int, (1000 * p.range_start + 10 * seconds * n)::int))
+    from videos v join video_versions p on p.video_id = v.id and p.version = v.version,
+        coalesce(nullif((p.media ->> 'durationSeconds')::float8, 0), 1) seconds, generate_series(1, 100) n
+    where v.id = video and substr(parts, n, 1) = '1' group by v.id, p.source_key
+    on conflict (score_id, video_id, source_key) do update set played = kept.played + excluded.played
+$function$;
+
 CREATE OR REPLACE FUNCTION public.anchor_description()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -152,6 +166,16 @@ CREATE OR REPLACE FUNCTION public.is_unpublished(has_private_recording boolean, 
  IMMUTABLE PARALLEL SAFE
 AS $function$ select has_private_recording and coalesce(privacy = 'private', status in ('COMPLETE', 'FAILED')) $function$;
 
+CREATE OR REPLACE FUNCTION public.keep_hundredths()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    perform add_hundredths(new.id, key::uuid, (value::varbit & ~coalesce(old.watched ->> key, repeat('0', 100))::varbit)::text)
+    from jsonb_each_text(new.watched);
+    return null;
+end $function$;
+
 CREATE OR REPLACE FUNCTION public.keep_mailboxes_unique()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -277,6 +301,15 @@ begin
     if tg_table_name = 'videos' then video := new.id; else video := old.video_id; end if;
     insert into missing_copies select id from videos_without_copy where id = video on conflict do nothing;
     return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION public.note_sent_percent()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    new.sent_percents := array_append(array_remove(new.sent_percents, new.percent), new.percent);
+    return new;
 end $function$;
 
 CREATE OR REPLACE FUNCTION public.output_bytes(output jsonb)
@@ -1007,15 +1040,26 @@ create table lti_platforms (
     token_audience text,
     refused_deployment_id text,
     grades_paused_until timestamp with time zone,
+    steps text[] not null default '{}'::text[],
+    hides_grades boolean not null default false,
     PRIMARY KEY (id),
     UNIQUE (issuer, client_id)
+);
+
+create table lti_progress (
+    score_id uuid not null,
+    video_id uuid not null,
+    source_key text not null,
+    played int4multirange not null,
+    recent int4multirange not null default '{}'::int4multirange,
+    PRIMARY KEY (score_id, video_id, source_key)
 );
 
 create table lti_scores (
     id uuid not null,
     identity_id uuid not null,
     group_id uuid not null,
-    link_id uuid not null,
+    link_id uuid,
     line_item text not null,
     watched jsonb not null default '{}'::jsonb,
     percent integer not null default 0,
@@ -1025,6 +1069,14 @@ create table lti_scores (
     attempts integer not null default 0,
     sent_at timestamp with time zone,
     error text,
+    sent_percents integer[] not null default '{}'::integer[],
+    shown_grade double precision,
+    shown_at text,
+    is_hidden boolean not null default false,
+    is_overridden boolean not null default false,
+    recent_percent integer not null default 0,
+    reports integer not null default 0,
+    error_status integer,
     PRIMARY KEY (id),
     UNIQUE (identity_id, group_id, link_id, line_item),
     CHECK (percent >= 0 AND percent <= 100)
@@ -1032,7 +1084,10 @@ create table lti_scores (
 CREATE INDEX lti_scores_due ON lti_scores USING btree (due) WHERE due IS NOT NULL;
 CREATE INDEX lti_scores_failing ON lti_scores USING btree (group_id) WHERE error IS NOT NULL;
 CREATE INDEX lti_scores_group ON lti_scores USING btree (group_id);
+CREATE INDEX lti_scores_hidden ON lti_scores USING btree (group_id) WHERE is_hidden;
 CREATE INDEX lti_scores_link ON lti_scores USING btree (link_id);
+CREATE TRIGGER keep_hundredths AFTER INSERT OR UPDATE OF watched ON lti_scores FOR EACH ROW EXECUTE FUNCTION keep_hundredths();
+CREATE TRIGGER note_sent_percent BEFORE UPDATE OF lease_token ON lti_scores FOR EACH ROW WHEN (new.lease_token IS NOT NULL) EXECUTE FUNCTION note_sent_percent();
 
 create table lti_sessions (
     hash bytea not null,
@@ -1046,6 +1101,8 @@ create table lti_sessions (
     return_data text,
     takes_grades boolean not null,
     expires_at timestamp with time zone not null,
+    suggests_grade boolean not null default false,
+    is_guest boolean not null default false,
     PRIMARY KEY (hash)
 );
 CREATE INDEX lti_sessions_expiry ON lti_sessions USING btree (expires_at);
@@ -1061,6 +1118,7 @@ create table lti_uses (
     is_decided boolean not null default false,
     mail_due timestamp with time zone default (now() + '00:01:00'::interval),
     mail_attempts integer not null default 0,
+    is_graded boolean not null default false,
     PRIMARY KEY (id),
     CHECK (num_nonnulls(video_id, playlist_id, channel_id) = 1)
 );
@@ -1964,9 +2022,10 @@ alter table lti_identities add FOREIGN KEY (user_id) REFERENCES users(id) ON DEL
 alter table lti_links add FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE;
 alter table lti_links add FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE CASCADE;
 alter table lti_links add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
+alter table lti_progress add FOREIGN KEY (score_id) REFERENCES lti_scores(id) ON DELETE CASCADE;
 alter table lti_scores add FOREIGN KEY (group_id) REFERENCES lti_courses(group_id) ON DELETE CASCADE;
 alter table lti_scores add FOREIGN KEY (identity_id) REFERENCES lti_identities(id) ON DELETE CASCADE;
-alter table lti_scores add FOREIGN KEY (link_id) REFERENCES lti_links(id) ON DELETE CASCADE;
+alter table lti_scores add FOREIGN KEY (link_id) REFERENCES lti_links(id) ON DELETE SET NULL;
 alter table lti_sessions add FOREIGN KEY (group_id) REFERENCES lti_courses(group_id) ON DELETE CASCADE;
 alter table lti_sessions add FOREIGN KEY (identity_id) REFERENCES lti_identities(id) ON DELETE CASCADE;
 alter table lti_uses add FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE;

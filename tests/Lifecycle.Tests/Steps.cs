@@ -37,7 +37,7 @@ internal static class Steps
         ?? throw new InvalidOperationException("Nothing to claim.");
 
     /// <summary>Runs a job from this task to its end, in one worker.</summary>
-    public static async Task FinishAsync(this TestStore store, ClaimedTask task)
+    public static async Task FinishAsync(this TestStore store, ClaimedTask task, string media = "{}")
     {
         var outcomes = store.Get<TaskOutcomes>();
         for (var next = task; ; next = await store.ClaimAsync())
@@ -54,7 +54,7 @@ internal static class Steps
                         next.Job == JobKind.Ingest
                             ? await outcomes.CompleteFinalAsync(
                                 next,
-                                new("""{"version":1,"durationSeconds":1,"video":[],"audio":[]}""", "{}", "{}"),
+                                new("""{"version":1,"durationSeconds":1,"video":[],"audio":[]}""", "{}", media),
                                 Ct
                             )
                             : await outcomes.CompleteOutputAsync(next, """{"files":[],"durationSeconds":1,"width":2,"height":2}""", Ct)

@@ -5,6 +5,7 @@ import { preparePlaylists } from '../playlist.ts';
 import { t } from '../texts.js';
 import { readable } from '../times.js';
 import { sessionHeader } from './api.ts';
+import { askForHeight, fitFrame } from './frame.ts';
 import { reportProgress } from './progress.ts';
 
 const path = '/lti/embed';
@@ -18,8 +19,16 @@ export function say(text: string): void {
 
 export const passedSession = (): string => history.state?.session ?? '';
 
+/** Keeps the language, which only the launch names. */
+export function addressOf(query: string): string {
+  const fields = new URLSearchParams(query);
+  fields.set('lang', document.documentElement.lang);
+  return `${path}?${fields}`;
+}
+
 export function enter(session: string, query: string): Promise<void> {
-  history.replaceState({ session }, '', path + query);
+  history.replaceState({ session }, '', addressOf(query));
+  fitFrame(root);
   pageHeaders.set(sessionHeader, session || 'missing');
   return show();
 }
@@ -36,6 +45,7 @@ export async function show(retryMs = 1000): Promise<void> {
   for (const unused of content.querySelectorAll('noscript')) unused.remove();
   root.replaceChildren(...content.childNodes);
   readable(root);
+  askForHeight(root);
   preparePlaylists();
   watchVideos();
   const progress = root.querySelector('[data-progress]');
@@ -49,7 +59,7 @@ root.addEventListener('click', event => {
   const link = (event.target as Element).closest('a');
   if (link?.origin !== location.origin || link.pathname !== path) return;
   event.preventDefault();
-  if (link.search !== location.search) history.pushState(history.state, '', path + link.search);
+  if (addressOf(link.search) !== path + location.search) history.pushState(history.state, '', addressOf(link.search));
   location.reload();
 });
 

@@ -1,7 +1,7 @@
 // The forms inside a learning platform: choosing, uploading, deciding about courses, and registering.
 import { t } from '../texts.js';
 import { call, complain, Refusal } from './api.ts';
-import { root, say, show } from './content.ts';
+import { addressOf, root, say, show } from './content.ts';
 
 const isGraded = () => root.querySelector<HTMLInputElement>('[name=graded]')?.checked === true;
 
@@ -52,7 +52,7 @@ async function upload(form: HTMLFormElement, data: FormData): Promise<void> {
 async function showAgain(focus: string): Promise<void> {
   const query = new URLSearchParams(location.search);
   query.set('q', root.querySelector<HTMLInputElement>('[name=q]')?.value.replace(/\s/g, ' ') ?? '');
-  query.set('graded', `${isGraded()}`);
+  if (root.querySelector('[name=graded]')) query.set('graded', `${isGraded()}`);
   history.replaceState(history.state, '', `?${query}`);
   await show();
   root.querySelector<HTMLElement>(focus)?.focus();
@@ -61,6 +61,12 @@ async function showAgain(focus: string): Promise<void> {
 async function decide(method: string, use?: string): Promise<void> {
   await call(method, `lti/session/uses/${use}/grant`);
   await showAgain(`[data-use="${use}"] button`);
+}
+
+async function allowCourse(course: string | undefined, uses: unknown): Promise<void> {
+  await call('POST', `lti/session/courses/${course}/grants`, { use_ids: `${uses}`.split(',') });
+  history.replaceState(history.state, '', addressOf(''));
+  await show();
 }
 
 async function connect(code: unknown): Promise<void> {
@@ -81,6 +87,7 @@ const actions: Record<string, (form: HTMLFormElement, data: FormData) => Promise
   link: form => link(form.dataset.kind, form.dataset.id),
   allow: form => decide('PUT', form.dataset.use),
   end: form => decide('DELETE', form.dataset.use),
+  import: (form, data) => allowCourse(form.dataset.course, data.get('uses')),
   connect: (_, data) => connect(data.get('code')),
   search: () => showAgain('[name=q]'),
   upload,

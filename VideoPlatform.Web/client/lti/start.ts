@@ -3,12 +3,14 @@ import { t } from '../texts.js';
 import { call, complain, expired } from './api.ts';
 import { enter, passedSession, root, say } from './content.ts';
 import './forms.ts';
-import { put, take } from './storage.ts';
+import { put, stateOf, take } from './storage.ts';
 
 async function logIn(): Promise<void> {
   const again = root.querySelector('form') as HTMLFormElement;
-  if (await put(root.dataset, root.dataset.verifier ?? '')) {
+  const state = stateOf(root.dataset);
+  if (await put({ ...root.dataset, state }, root.dataset.verifier ?? '')) {
     const request = new URL(root.dataset.platform ?? '');
+    request.searchParams.set('state', state);
     for (const [name, value] of new FormData(again)) if (name.endsWith('_hint')) request.searchParams.set(name, `${value}`);
     return location.replace(request);
   }

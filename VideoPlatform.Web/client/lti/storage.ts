@@ -1,4 +1,4 @@
-// Keeps a login's secret until its launch, without a cookie: in the platform's postMessage storage, or else in the window's own.
+// Keeps a login's secret until its launch, without a cookie: in the platform's postMessage storage, and in the window's own.
 /** Storing has a fallback. Reading has none, so it outwaits a course page that is busy loading. */
 const answerWithinMs = { 'lti.put_data': 2000, 'lti.get_data': 15_000 };
 
@@ -29,14 +29,17 @@ function askPlatform({ platform, storage, state }: Login, subject: Subject, valu
   });
 }
 
+/** Blackboard names its storage frame only at the login, so the state carries that name to the launch. */
+export const stateOf = ({ state, storage = '' }: Login): string => (/^[\w.-]{1,64}$/.test(storage) ? `${state}.${storage}` : `${state}`);
+
 /** Returns false if there is no place for it. */
 export async function put(login: Login, secret: string): Promise<boolean> {
-  if (login.storage && (await askPlatform(login, 'lti.put_data', secret))) return true;
+  const isKept = Boolean(login.storage && (await askPlatform(login, 'lti.put_data', secret)));
   try {
     sessionStorage.setItem(`lti-${login.state}`, secret);
     return true;
   } catch {
-    return false;
+    return isKept;
   }
 }
 
@@ -48,5 +51,6 @@ export async function take(login: Login): Promise<string | undefined> {
   } catch {
     // The browser denies this frame all storage.
   }
-  return (await askPlatform(login, 'lti.get_data'))?.value;
+  const storage = login.storage || login.state?.split('.').slice(1).join('.');
+  return (await askPlatform({ ...login, storage }, 'lti.get_data'))?.value;
 }

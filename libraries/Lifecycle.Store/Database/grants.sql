@@ -63,7 +63,7 @@ revoke execute on all functions in schema public from public;
 grant execute on function refuse_older_release to public;
 grant execute on function hold_playlists, want_segment to streaming_api;
 -- By name, so that the grants of 1.0.0 leave these in place.
-grant execute on function mailbox_of to upload_api;
+grant execute on function mailbox_of, add_hundredths to upload_api;
 grant execute on function is_unpublished, format_of to upload_api, live_api, processing_worker, streaming_api;
 grant execute on function use_feature to upload_api, live_api;
 

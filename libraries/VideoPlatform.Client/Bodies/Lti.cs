@@ -14,7 +14,20 @@ public sealed record LtiPlatformInfo(
     string? TokenAudience,
     string? RefusedDeploymentId,
     string? GradeError
-);
+)
+{
+    /// <summary>What has succeeded since the registration, of: keys, launch, link and grade.</summary>
+    public IReadOnlyList<string>? Steps { get; init; }
+
+    /// <summary>Whether its grades cannot be read. Then an instructor's grade and a course's reset go unnoticed.</summary>
+    public bool HidesGrades { get; init; }
+
+    public IReadOnlyList<LtiRefusalInfo>? Refusals { get; init; }
+}
+
+/// <summary>The grades of one course that have not arrived.</summary>
+/// <param name="Cause">preview, person, column, newer, key, hidden or unavailable.</param>
+public sealed record LtiRefusalInfo(string Course, string ContextId, string Cause, int Count, DateTimeOffset At, string? Error);
 
 /// <summary>A new platform needs all but the deployments and the audience. In a change, null leaves a field as it is.</summary>
 public sealed record LtiPlatformEdit(
@@ -51,4 +64,10 @@ public sealed record LtiUseInfo(
     string State,
     string DeploymentId,
     string ContextId
-);
+)
+{
+    public Guid CourseId { get; init; }
+}
+
+/// <param name="Uses">How many of your videos, playlists and channels it can watch.</param>
+public sealed record LtiCourseInfo(Guid Id, string Name, string Platform, string DeploymentId, string ContextId, int Uses);

@@ -33,9 +33,9 @@ internal static class LaunchAccounts
     {
         await transaction.LockAccountAsync(userId, ct);
         var identities = await transaction.Connection.ListAsync(
-            "select id from lti_identities where user_id = $1 and is_connected",
+            "select id, has_taught from lti_identities where user_id = $1 and is_connected",
             [userId],
-            row => row.GetGuid(0),
+            row => (row.GetGuid(0), row.GetBoolean(1)),
             ct
         );
         if (identities.Count == 0)
@@ -45,9 +45,9 @@ internal static class LaunchAccounts
 
         await transaction.AuditAsync("user.disconnect_lti", userId, ct);
         await LeaveCoursesAsync(transaction, "user_id = $1", userId, ct);
-        foreach (var id in identities)
+        foreach (var (id, hasTaught) in identities)
         {
-            var separate = await CreateAsync(transaction, "instructor", Role.User, ct);
+            var separate = await CreateAsync(transaction, hasTaught ? "instructor" : "learner", hasTaught ? Role.User : Role.Viewer, ct);
             await transaction.Connection.ExecuteAsync(
                 """
                 with ended as (delete from lti_sessions where identity_id = $1)

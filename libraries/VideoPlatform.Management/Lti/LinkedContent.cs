@@ -36,6 +36,19 @@ internal sealed class LinkedContent(
             _ => null,
         };
 
+    /// <summary>Lists what a grade counts: what the link shows, and a deleted video for as long as it can be restored.</summary>
+    public async Task<List<ShownFile>> CountedAsync(LtiTarget target, CancellationToken ct)
+    {
+        var all = target.PlaylistId is { } id
+            ? await channels.PublishedAsync(await playlists.VideosWithRestorableAsync(id, ct), ct)
+            : (await FindAsync(target, ct))?.Videos ?? [];
+        return
+        [
+            .. all.Where(video => video.Served is not null || video.State is not (VideoState.Failed or VideoState.Deleted))
+                .Select(ShownFile.Of),
+        ];
+    }
+
     /// <returns>The content with the viewer's own playback tokens, which end with the course's grant. Null without one.</returns>
     public async Task<SharedBody?> OpenAsync(Found content, Principal viewer, HttpRequest request, CancellationToken ct)
     {

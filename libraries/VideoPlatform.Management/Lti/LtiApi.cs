@@ -10,7 +10,8 @@ internal static class LtiApi
         services.AddSingleton<LtiPlatforms>().AddSingleton<LtiCodes>().AddSingleton<LtiKeyStore>().AddSingleton<LtiIdentities>();
         services.AddSingleton<LtiSessions>().AddSingleton<LtiLinks>().AddSingleton<LtiUses>().AddSingleton<LtiScores>();
         services.AddSingleton<LmsHttp>().AddSingleton<LmsKeys>().AddSingleton<ToolKey>().AddSingleton<LaunchVerifier>();
-        services.AddSingleton<DynamicRegistration>().AddSingleton<LinkedContent>();
+        services.AddSingleton<DynamicRegistration>().AddSingleton<LinkedContent>().AddSingleton<LtiChoices>();
+        services.AddSingleton<LtiProgress>().AddSingleton<LtiImports>();
         services.AddSingleton<LmsTokens>().AddSingleton<Gradebook>().AddSingleton<LtiApprovalOutbox>();
         return services
             .AddBodies(LtiJson.Default)
@@ -28,6 +29,7 @@ internal static class LtiApi
         lti.MapLtiViewing();
         lti.MapLtiPicking();
         lti.MapLtiUses();
+        lti.MapLtiImports();
         lti.MapLtiConnections();
     }
 

@@ -42,17 +42,42 @@ public sealed record LtiLaunchBody(string Session);
 /// <param name="IsConnected">Whether the person has connected an existing account.</param>
 /// <param name="IsGraded">Whether what the person watches is recorded. While picking: whether the link can have a grade.</param>
 /// <param name="UseId">Present if the person can allow the course to watch.</param>
-public sealed record LtiSessionBody(string State, bool CanShare, bool IsConnected, bool IsGraded, Guid? UseId, SharedBody? Content);
+public sealed record LtiSessionBody(string State, bool CanShare, bool IsConnected, bool IsGraded, Guid? UseId, SharedBody? Content)
+{
+    /// <summary>Present with `use_id`.</summary>
+    public Guid? CourseId { get; init; }
 
-/// <param name="Parts">100 digits: 1 for each hundredth that was played, otherwise 0.</param>
-public sealed record LtiProgressRequest(string? VideoId, string? Parts);
+    /// <summary>Whom another instructor can ask for access, if the owner is known by name or belongs to the same platform.</summary>
+    public string? Owner { get; init; }
 
-public sealed record LtiProgressBody(int Percent);
+    /// <summary>Present while picking, if the link that is being replaced could have grades.</summary>
+    public bool? SuggestsGrade { get; init; }
+
+    /// <summary>Present for an admin of the platform who is not in the course, and needs an existing account to add videos.</summary>
+    public bool? IsGuest { get; init; }
+}
+
+/// <param name="Played">Up to 1,000 ranges, in the player's seconds. Empty to read the score.</param>
+/// <param name="Duration">The video's length in the player.</param>
+/// <param name="Age">The seconds since the player has loaded it, by default 0. With the length, it tells which version was played.</param>
+/// <param name="Parts">Instead of those, 100 digits: 1 for each hundredth of the current version that was played, otherwise 0.</param>
+public sealed record LtiProgressRequest(
+    string? VideoId,
+    IReadOnlyList<LtiPlayedRange>? Played,
+    double? Duration,
+    double? Age,
+    string? Parts
+);
+
+public sealed record LtiPlayedRange(double Start, double End);
+
+/// <param name="IsOverridden">Whether the gradebook has another grade, which stays.</param>
+public sealed record LtiProgressBody(int Percent, bool IsOverridden);
 
 public sealed record LtiChoicesBody(IReadOnlyList<LtiChoice> Choices);
 
 /// <param name="Kind">video, playlist or channel.</param>
-/// <param name="IsGraded">Sends the share that each learner has watched to the gradebook. Not for a channel.</param>
+/// <param name="IsGraded">Asks for a column in the gradebook. Not for a channel. By default, if the course has had one for this.</param>
 [StrictBody]
 public sealed record LtiLinkRequest(string? Kind, string? Id, bool? IsGraded);
 
@@ -61,6 +86,13 @@ public sealed record LtiLinkBody(string ReturnUrl, string Jwt);
 
 /// <param name="Next">The value of `after` for the next page; absent on the last page.</param>
 public sealed record LtiUsesBody(IReadOnlyList<LtiUse> Uses, string? Next);
+
+/// <param name="Next">The value of `after` for the next page; absent on the last page.</param>
+public sealed record LtiCoursesBody(IReadOnlyList<LtiCourse> Courses, string? Next);
+
+/// <param name="UseIds">Up to 500 active uses of yours, as `listLtiUses` has them for an earlier course.</param>
+[StrictBody]
+public sealed record LtiImportRequest([property: Field(FieldSyntax.CommaList, "use_id")] IReadOnlyList<string?>? UseIds);
 
 public sealed record LtiCodeBody([property: Field(FieldSyntax.Trimmed)] string? Code);
 
@@ -89,6 +121,8 @@ public sealed record LtiKeysBody(IReadOnlyList<LtiPublicKey> Keys);
 [JsonSerializable(typeof(LtiLinkRequest))]
 [JsonSerializable(typeof(LtiLinkBody))]
 [JsonSerializable(typeof(LtiUsesBody))]
+[JsonSerializable(typeof(LtiCoursesBody))]
+[JsonSerializable(typeof(LtiImportRequest))]
 [JsonSerializable(typeof(LtiCodeBody))]
 [JsonSerializable(typeof(LtiConnectionsBody))]
 [JsonSerializable(typeof(LtiKeysBody))]

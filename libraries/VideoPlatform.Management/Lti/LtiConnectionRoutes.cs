@@ -28,6 +28,7 @@ internal static class LtiConnectionRoutes
         routes
             .MapLtiSession(isForInstructors: true)
             .MapPost("/account", ConnectAsync)
+            .AllowViewers()
             .Describe("connectLti", "Use an existing account for this person's launches")
             .InLtiSession()
             .Takes<LtiCodeBody>(Sample)
@@ -63,6 +64,11 @@ internal static class LtiConnectionRoutes
     )
     {
         var (session, code) = (request.Launch(), body.Code ?? "");
+        if (session is { User.Role: Role.Viewer, IsGuest: false })
+        {
+            return Problems.Forbidden.ToResult("A viewer can only watch. Ask an admin for the user role.");
+        }
+
         var refusal = Problems.InvalidField.ToResult("The code is wrong, was used or has expired.");
         if (session.IsConnected || await codes.FindAsync(LtiCodes.Connect, code, ct) is not { } userId || userId == session.User.Id)
         {

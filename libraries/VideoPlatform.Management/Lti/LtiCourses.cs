@@ -9,6 +9,11 @@ internal static class LtiCourses
     public static async Task<Guid> JoinAsync(LifecycleTransaction transaction, LtiLaunch launch, Guid userId, CancellationToken ct)
     {
         var groupId = await FindAsync(transaction, launch, ct) ?? await CreateAsync(transaction, launch, ct);
+        if (launch.IsGuest)
+        {
+            return groupId;
+        }
+
         if (
             !await transaction.Connection.ScalarAsync<bool>(
                 "select exists (select from group_members where group_id = $1 and user_id = $2)",
@@ -31,6 +36,18 @@ internal static class LtiCourses
         );
         return groupId;
     }
+
+    /// <summary>Whether the course, or one from which it was copied, has had a graded link.</summary>
+    public static Task<bool> HasGradesAsync(LifecycleTransaction transaction, LtiLaunch launch, CancellationToken ct) =>
+        transaction.Connection.ScalarAsync<bool>(
+            """
+            select exists (
+                select from lti_courses c join lti_uses u on u.group_id = c.group_id
+                where c.platform_id = $1 and c.deployment_id = $2 and c.context_id = any($3) and u.is_graded)
+            """,
+            [launch.PlatformId, launch.DeploymentId, launch.History.Append(launch.ContextId).ToArray()],
+            ct
+        );
 
     private static Task<Guid?> FindAsync(LifecycleTransaction transaction, LtiLaunch launch, CancellationToken ct) =>
         transaction.Connection.ScalarAsync<Guid?>(

@@ -11,6 +11,9 @@ public sealed record LtiLaunch(Guid PlatformId, string DeploymentId, string Subj
 
     public bool IsInstructor { get; init; }
 
+    /// <summary>An admin of the platform who picks content for a course without being in it. That gives no role or membership.</summary>
+    public bool IsGuest { get; init; }
+
     /// <summary>The courses from which this one was copied, the most recent first.</summary>
     public IReadOnlyList<string> History { get; init; } = [];
 
@@ -18,6 +21,9 @@ public sealed record LtiLaunch(Guid PlatformId, string DeploymentId, string Subj
 
     /// <summary>The address of the gradebook's column, if the person is a learner whose score may be sent.</summary>
     public string? LineItem { get; init; }
+
+    /// <summary>Whether the link has such a column, even for an instructor, or is being picked for one.</summary>
+    public bool HasColumn { get; init; }
 
     /// <summary>Whether the tool may also read that column.</summary>
     public bool SharesResults { get; init; }

@@ -79,11 +79,21 @@ internal static class LtiLaunchRoutes
         LtiLaunchRequest body,
         LaunchVerifier verifier,
         LtiSessions sessions,
+        LtiPlatforms platforms,
         CancellationToken ct
-    ) =>
-        body is not { IdToken: { } token, NonceVerifier: { Length: SecretChars } secret }
-            ? Problems.InvalidField.ToResult("id_token and the login's nonce_verifier are required.")
-        : await sessions.BeginAsync(await verifier.VerifyAsync(token, secret, ct), ct) is { } session
+    )
+    {
+        if (body is not { IdToken: { } token, NonceVerifier: { Length: SecretChars } secret })
+        {
+            return Problems.InvalidField.ToResult("id_token and the login's nonce_verifier are required.");
+        }
+
+        // A platform has a link only if it has verified our response to deep linking.
+        var launch = await verifier.VerifyAsync(token, secret, ct);
+        string[] steps = launch.LinkId is null ? [LtiSteps.Launch] : [LtiSteps.Keys, LtiSteps.Launch, LtiSteps.Link];
+        await platforms.NoteStepsAsync(launch.PlatformId, steps, ct);
+        return await sessions.BeginAsync(launch, ct) is { } session
             ? PlainJson.Answer(new LtiLaunchBody(session), LtiJson.Default.LtiLaunchBody)
-        : Problems.AccountSuspended.ToResult();
+            : Problems.AccountSuspended.ToResult();
+    }
 }

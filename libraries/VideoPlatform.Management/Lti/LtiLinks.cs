@@ -15,37 +15,20 @@ public sealed record LtiTarget(Guid? VideoId = null, Guid? PlaylistId = null, st
 }
 
 /// <param name="State">Of its use in one course: active, requested or ended.</param>
-public sealed record LtiLink(Guid Id, LtiTarget Target, bool IsGraded, Guid UseId, string State);
-
-/// <param name="Kind">video, playlist or channel.</param>
-public sealed record LtiChoice(string Kind, string Id, string Title, DateTimeOffset CreatedAt);
+public sealed record LtiLink(Guid Id, LtiTarget Target, Guid UseId, string State);
 
 /// <summary>Keeps what the links in courses name, and follows them into copies of a course.</summary>
 public sealed class LtiLinks(LifecycleDatabase database)
 {
-    private const long MaxChoices = 50;
-
     private const string Uses = """
         lti_links l join lti_uses u on u.video_id = l.video_id or u.playlist_id = l.playlist_id or u.channel_id = l.channel_id
         """;
 
-    /// <summary>Lists the newest of each kind whose title contains <paramref name="part"/>.</summary>
-    public Task<List<LtiChoice>> ChoicesAsync(Guid ownerId, string part, CancellationToken ct) =>
-        database.Source.ListAsync(
-            """
-            (select 'video', id::text, coalesce(title, file_name, ''), created_at from videos
-             where owner_id = $1 and state = any($4) and state <> 'FAILED' and strpos(lower(coalesce(title, file_name, '')), lower($2)) > 0
-             order by videos.id desc limit $3)
-            union all
-            (select 'playlist', id::text, title, created_at from playlists
-             where owner_id = $1 and strpos(lower(title), lower($2)) > 0 order by created_at desc limit $3)
-            union all
-            (select 'channel', id, title, created_at from channels
-             where owner_id = $1 and strpos(lower(title), lower($2)) > 0 order by created_at desc limit $3)
-            order by 4 desc
-            """,
-            [ownerId, part, MaxChoices, VideoLifecycle.VisibleNames],
-            row => new LtiChoice(row.GetString(0), row.GetString(1), row.GetString(2), row.GetFieldValue<DateTimeOffset>(3)),
+    /// <summary>Whether the course has had a column for the target.</summary>
+    public Task<bool> IsGradedAsync(Guid groupId, LtiTarget target, CancellationToken ct) =>
+        database.Source.ScalarAsync<bool>(
+            "select is_graded from lti_uses where group_id = $1 and (video_id = $2::uuid or playlist_id = $3::uuid)",
+            [groupId, target.VideoId, target.PlaylistId],
             ct
         );
 
@@ -75,7 +58,7 @@ public sealed class LtiLinks(LifecycleDatabase database)
             values,
             ct
         );
-        var link = await UseAsync(transaction.Connection, id, groupId, ct);
+        var link = await UseAsync(transaction.Connection, id, groupId, isGraded, ct);
         return (await LtiUses.DecideAndCommitAsync(transaction, link!.UseId, LtiUses.Allow, ct), id);
     }
 
@@ -92,7 +75,7 @@ public sealed class LtiLinks(LifecycleDatabase database)
         var connection = transaction.Connection;
         return
             launch.LinkId is { } id
-            && await UseAsync(connection, id, groupId, ct) is { State: LtiUses.Requested } link
+            && await UseAsync(connection, id, groupId, launch.HasColumn, ct) is { State: LtiUses.Requested } link
             && await connection.ScalarAsync<bool>(
                 $"""
                 select {LtiUses.IsGranted} from {Uses} join lti_courses c on c.group_id = u.group_id
@@ -106,7 +89,7 @@ public sealed class LtiLinks(LifecycleDatabase database)
             : null;
     }
 
-    private static async Task<LtiLink?> UseAsync(NpgsqlConnection connection, Guid id, Guid groupId, CancellationToken ct)
+    private static async Task<LtiLink?> UseAsync(NpgsqlConnection connection, Guid id, Guid groupId, bool isGraded, CancellationToken ct)
     {
         await connection.ExecuteAsync(
             """
@@ -116,22 +99,27 @@ public sealed class LtiLinks(LifecycleDatabase database)
             [id, groupId, Guid.CreateVersion7()],
             ct
         );
-        return await FindAsync(connection, id, groupId, ct);
+        var link = await FindAsync(connection, id, groupId, ct);
+        if (isGraded && link is { Target.ChannelId: null })
+        {
+            await connection.ExecuteAsync("update lti_uses set is_graded = true where id = $1 and not is_graded", [link.UseId], ct);
+        }
+
+        return link;
     }
 
     private static Task<LtiLink?> FindAsync(NpgsqlConnection connection, Guid? id, Guid groupId, CancellationToken ct) =>
         connection.FirstAsync(
             $"""
-            select l.id, l.video_id, l.playlist_id, l.channel_id, l.is_graded, u.id, {LtiUses.State}
+            select l.id, l.video_id, l.playlist_id, l.channel_id, u.id, {LtiUses.State}
             from {Uses} where l.id = $1::uuid and u.group_id = $2
             """,
             [id, groupId],
             row => new LtiLink(
                 row.GetGuid(0),
                 new(row.GetNullable<Guid?>(1), row.GetNullable<Guid?>(2), row.GetNullable<string>(3)),
-                row.GetBoolean(4),
-                row.GetGuid(5),
-                row.GetString(6)
+                row.GetGuid(4),
+                row.GetString(5)
             ),
             ct
         );

@@ -25,9 +25,9 @@ internal static class LtiPickingRoutes
             .Fails(Problems.UnknownRoute);
     }
 
-    private static async Task<IResult> ListAsync(string? q, Caller? caller, LtiLinks links, CancellationToken ct) =>
+    private static async Task<IResult> ListAsync(string? q, HttpRequest request, LtiChoices choices, CancellationToken ct) =>
         $"{q}".Trim() is var part && (part.Length == 0 || LtiValues.IsId(part))
-            ? PlainJson.Answer(new LtiChoicesBody(await links.ChoicesAsync(caller!.UserId, part, ct)), LtiJson.Default.LtiChoicesBody)
+            ? PlainJson.Answer(new LtiChoicesBody(await choices.ListAsync(request, part, ct)), LtiJson.Default.LtiChoicesBody)
             : Problems.InvalidField.ToResult($"q must be one line of up to {LtiValues.MaxIdChars} characters.");
 
     private static async Task<IResult> LinkAsync(
@@ -40,13 +40,13 @@ internal static class LtiPickingRoutes
         CancellationToken ct
     )
     {
-        var (session, isGraded) = (request.Launch(), body.IsGraded == true);
+        var session = request.Launch();
         if (session.Return is not { } back || await platforms.FindAsync(session.PlatformId, ct) is not { } platform)
         {
             return Problems.Forbidden.ToResult("This launch does not ask for a link.");
         }
 
-        if (isGraded && (body.Kind == "channel" || !back.TakesGrades))
+        if (body.IsGraded == true && (body.Kind == "channel" || !back.TakesGrades))
         {
             return Problems.InvalidField.ToResult("This link cannot have a grade.");
         }
@@ -63,6 +63,8 @@ internal static class LtiPickingRoutes
             return Problems.UnknownRoute.ToResult("You own no such video, playlist or channel.");
         }
 
+        // Moodle deletes a column, with its grades, if content is selected again without one.
+        var isGraded = body.IsGraded ?? (back.TakesGrades && await links.IsGradedAsync(session.GroupId, target, ct));
         var (outcome, linkId) = await links.CreateAsync(session.User.Id, session.GroupId, target, isGraded, ct);
         if (LtiUseRoutes.RefusalOf(outcome) is { } notGranted)
         {

@@ -18,7 +18,11 @@ internal static class LtiPlatformFields
             sent.TokenUrl ?? old.TokenUrl,
             sent.JwksUrl ?? old.JwksUrl,
             sent.TokenAudience is "" ? null : sent.TokenAudience ?? old.TokenAudience
-        );
+        )
+        {
+            Steps = old.Steps,
+            HidesGrades = old.HidesGrades,
+        };
 
     public static ProblemResult? Refuse(LtiPlatform platform)
     {

@@ -1,4 +1,5 @@
 using VideoPlatform.Management.Lti.Protocol;
+using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Management.Lti;
 
@@ -9,7 +10,7 @@ internal static class LtiPlatformRoutes
         "name":"Moodle","issuer":"https://lms.example","client_id":"k3Jd","deployment_ids":["1"],
         "authorization_url":"https://lms.example/auth","token_url":"https://lms.example/token","jwks_url":"https://lms.example/keys"
         """;
-    private const string Sample = $$"""{"id":"{{Example.Entry}}",{{Fields}}}""";
+    private const string Sample = $$"""{"id":"{{Example.Entry}}",{{Fields}},"steps":["keys"],"hides_grades":false}""";
     private const string ToolSample = """
         {"login_url":"https://video.example/lti/login","launch_url":"https://video.example/lti/launch",
         "jwks_url":"https://video.example/lti/jwks","custom_parameter":"context_history=$Context.id.history"}
@@ -40,6 +41,11 @@ internal static class LtiPlatformRoutes
             .Describe("deleteLtiPlatform", "Remove a learning platform")
             .Returns(204, "Removed, with its courses and grades. Accounts and their videos stay.");
         admin
+            .MapPost("/platforms/{platformId}/check", CheckAsync)
+            .Describe("checkLtiPlatform", "Check that a learning platform and this site can read each other's keys")
+            .Returns(204, "Its key set was read, and it has issued an access token for grades.")
+            .Fails(Problems.LtiRefused);
+        admin
             .MapPost("/registration-link", CreateLinkAsync)
             .Describe("createLtiRegistrationLink", "Create an address for dynamic registration")
             .Returns<LtiRegistrationLinkBody>(201, "It works once, for seven days, and replaces the admin's last one.")
@@ -51,6 +57,7 @@ internal static class LtiPlatformRoutes
             .Describe("registerLtiPlatform", "Complete a dynamic registration")
             .Takes<LtiRegistrationRequest>("""{"code":"k3Jd","openid_configuration":"https://lms.example/openid"}""")
             .Returns<LtiPlatform>(201, "The platform.", Sample)
+            .Returns<LtiPlatform>(200, "It was already registered. Its settings stay, and new deployments are added.", Sample)
             .Fails(Problems.UnknownLink, Problems.LtiRefused, Problems.LtiPlatformTaken);
     }
 
@@ -72,13 +79,39 @@ internal static class LtiPlatformRoutes
         !Guid.TryParseExact(platformId, "D", out var id) || (await platforms.FindAsync(id, ct))?.With(body) is not { } changed
             ? Problems.UnknownLtiPlatform.ToResult()
         : LtiPlatformFields.Refuse(changed) is { } refusal ? refusal
-        : await platforms.UpdateAsync(changed, ct) ? PlainJson.Answer(changed, LtiJson.Default.LtiPlatform)
+        : await platforms.UpdateAsync(changed, null, ct) ? PlainJson.Answer(changed, LtiJson.Default.LtiPlatform)
         : Problems.InvalidField.ToResult("issuer and client_id cannot be changed. Connect the platform again.");
 
     private static async Task<IResult> DeleteAsync(string platformId, LtiPlatforms platforms, CancellationToken ct) =>
         Guid.TryParseExact(platformId, "D", out var id) && await platforms.DeleteAsync(id, ct)
             ? Results.NoContent()
             : Problems.UnknownLtiPlatform.ToResult();
+
+    private static async Task<IResult> CheckAsync(
+        string platformId,
+        LtiPlatforms platforms,
+        LmsKeys keys,
+        LmsTokens tokens,
+        CancellationToken ct
+    )
+    {
+        if (!Guid.TryParseExact(platformId, "D", out var id) || await platforms.FindAsync(id, ct) is not { } platform)
+        {
+            return Problems.UnknownLtiPlatform.ToResult();
+        }
+
+        try
+        {
+            await keys.GetAsync(platform.JwksUrl, renews: true).WaitAsync(ct);
+            tokens.Forget(id, LtiNames.ScoreScope);
+            await tokens.GetAsync(id, LtiNames.ScoreScope, ct);
+            return Results.NoContent();
+        }
+        catch (LtiException failure)
+        {
+            return Problems.LtiRefused.ToResult(failure.Message); // an outage is this check's result, not its failure
+        }
+    }
 
     private static async Task<IResult> CreateLinkAsync(HttpRequest request, Caller caller, LtiCodes codes, CancellationToken ct)
     {
@@ -101,8 +134,21 @@ internal static class LtiPlatformRoutes
             return Problems.UnknownLink.ToResult();
         }
 
-        var platform = await registration.RegisterAsync(body.OpenidConfiguration, body.RegistrationToken, ToolAddresses.Of(request), ct);
-        return await StoreAsync(platform, body.Code, platforms, ct);
+        var (tool, language) = (ToolAddresses.Of(request), SiteLanguages.AcceptedBy(request) ?? SiteLanguages.English);
+        var platform = await registration.RegisterAsync(body.OpenidConfiguration, body.RegistrationToken, tool, language, ct);
+        if (
+            LtiPlatformFields.Refuse(platform) is not null
+            || (await platforms.OfIssuerAsync(platform.Issuer, ct)).Find(each => each.ClientId == platform.ClientId) is not { } known
+        )
+        {
+            return await StoreAsync(platform, body.Code, platforms, ct);
+        }
+
+        // The platform has updated its registration. Its addresses stay, because a new key set would take over all its people.
+        var updated = known with { DeploymentIds = [.. known.DeploymentIds.Union(platform.DeploymentIds, StringComparer.Ordinal)] };
+        return LtiPlatformFields.Refuse(updated) is { } refusal ? refusal
+            : await platforms.UpdateAsync(updated, body.Code, ct) ? PlainJson.Answer(updated, LtiJson.Default.LtiPlatform)
+            : Problems.UnknownLink.ToResult();
     }
 
     private static async Task<IResult> StoreAsync(LtiPlatform platform, string? code, LtiPlatforms platforms, CancellationToken ct) =>

@@ -12,9 +12,11 @@ public sealed record LtiSession(
     string DeploymentId,
     Guid GroupId,
     bool IsInstructor,
+    bool IsGuest,
     Guid? LinkId,
     string? LineItem,
-    DeepLinkReturn? Return
+    DeepLinkReturn? Return,
+    bool SuggestsGrade
 )
 {
     /// <summary>Never an admin, whatever the account's role.</summary>
@@ -53,6 +55,7 @@ public sealed class LtiSessions(LifecycleDatabase database)
 
         var groupId = await LtiCourses.JoinAsync(transaction, launch, user.Id, ct);
         var copiedUseId = await LtiLinks.FollowAsync(transaction, launch, groupId, ct);
+        var suggestsGrade = launch.Return is not null && (launch.HasColumn || await LtiCourses.HasGradesAsync(transaction, launch, ct));
         var secret = AccountLink.NewToken();
         await transaction.Connection.ExecuteAsync(
             """
@@ -61,15 +64,15 @@ public sealed class LtiSessions(LifecycleDatabase database)
                 where hash = any(array(select hash from lti_sessions where identity_id = $2 order by expires_at desc offset $12)))
             insert into lti_sessions (
                 hash, identity_id, key_version, group_id, is_instructor, link_id, line_item, return_url, return_data, takes_grades,
-                expires_at)
-            values ($1, $2, $3, $4, $5, $6::uuid, $7::text, $8::text, $9::text, $10, now() + $11)
+                expires_at, is_guest, suggests_grade)
+            values ($1, $2, $3, $4, $5, $6::uuid, $7::text, $8::text, $9::text, $10, now() + $11, $13, $14)
             """,
             [
                 AccountLink.HashOf(secret),
                 identityId,
                 user.ApiKeyVersion,
                 groupId,
-                launch.IsInstructor,
+                launch.IsInstructor || launch.IsGuest,
                 launch.LinkId,
                 launch.LineItem,
                 launch.Return?.Url,
@@ -77,6 +80,8 @@ public sealed class LtiSessions(LifecycleDatabase database)
                 launch.Return?.TakesGrades == true,
                 _life,
                 MaxPerPerson - 1,
+                launch.IsGuest,
+                suggestsGrade,
             ],
             ct
         );
@@ -89,14 +94,15 @@ public sealed class LtiSessions(LifecycleDatabase database)
         database.Source.FirstAsync(
             $"""
             select u.*, s.hash, i.id as identity_id, i.is_connected, p.id as platform_id, c.deployment_id, s.group_id, s.is_instructor,
-                   s.link_id, s.line_item, s.return_url as url, s.return_data as data, s.takes_grades
+                   s.link_id, s.line_item, s.return_url as url, s.return_data as data, s.takes_grades,
+                   s.is_guest, s.suggests_grade
             from lti_sessions s
             join lti_identities i on i.id = s.identity_id
             join (select {UserStore.Columns} from users where disabled_at is null) u on u.id = i.user_id
-            join group_members m on m.group_id = s.group_id and m.user_id = u.id
             join lti_courses c on c.group_id = s.group_id
             join lti_platforms p on p.id = c.platform_id and c.deployment_id = any(p.deployment_ids)
             where s.hash = $1 and s.expires_at > now() and s.key_version = u.api_key_version
+                and (s.is_guest or exists (select from group_members m where m.group_id = s.group_id and m.user_id = u.id))
             """,
             [AccountLink.HashOf(secret)],
             Map,

@@ -8,7 +8,7 @@ internal static class LtiUseRoutes
     private const string Sample = $$"""
         {"uses":[{"id":"{{Example.Entry}}","kind":"video","content_id":"{{Example.Key}}","title":"Cells",
         "course":"Biology 101 (LTI 5e1b2c7d)","platform":"Moodle","state":"requested",
-        "deployment_id":"1","context_id":"42"}],{{Example.Next}}}
+        "deployment_id":"1","context_id":"42","course_id":"{{Example.Entry}}"}],{{Example.Next}}}
         """;
 
     private static readonly string[] _states = [LtiUses.Requested, LtiUses.Active, LtiUses.Ended];
@@ -25,6 +25,7 @@ internal static class LtiUseRoutes
                 .MapGet("/uses", ListAsync)
                 .Describe($"listLtiUses{suffix}", "List the courses that link to your videos, playlists and channels")
                 .Query("state", "Only those in this state.", _states)
+                .Query<string>("course", "Only those with this `course_id`.")
                 .Reads(Parameters.Paging)
                 .Returns<LtiUsesBody>(200, "A page of uses.", Sample),
             group
@@ -42,6 +43,7 @@ internal static class LtiUseRoutes
         Caller? caller,
         LtiUses uses,
         string? state,
+        string? course,
         string? after,
         int? limit,
         CancellationToken ct
@@ -57,7 +59,13 @@ internal static class LtiUseRoutes
             return Problems.InvalidField.ToResult("state must be requested, active or ended.");
         }
 
-        var (shown, next) = page.Cut(await uses.ListAsync(caller!.UserId, state, page.Below, page.Asked, ct), use => use.Id);
+        Guid? courseId = Guid.TryParseExact(course, "D", out var id) ? id : null;
+        if (course is not null && courseId is null)
+        {
+            return Problems.InvalidField.ToResult("course must be the course_id of a use.");
+        }
+
+        var (shown, next) = page.Cut(await uses.ListAsync(caller!.UserId, state, courseId, page.Below, page.Asked, ct), use => use.Id);
         return PlainJson.Answer(new LtiUsesBody(shown, next), LtiJson.Default.LtiUsesBody);
     }
 

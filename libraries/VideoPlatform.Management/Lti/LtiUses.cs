@@ -1,3 +1,4 @@
+using Lifecycle.Store.Descriptions;
 using VideoPlatform.Management.Sharing;
 
 namespace VideoPlatform.Management.Lti;
@@ -15,7 +16,8 @@ public sealed record LtiUse(
     string Platform,
     string State,
     string DeploymentId,
-    string ContextId
+    string ContextId,
+    Guid CourseId
 );
 
 /// <summary>Keeps the owners' decisions about courses. Only the course's grant gives access, so removing that ends a use too.</summary>
@@ -37,26 +39,43 @@ public sealed class LtiUses(LifecycleDatabase database)
         "g.group_id = u.group_id and (g.video_id = u.video_id or g.playlist_id = u.playlist_id or g.channel_id = u.channel_id)";
 
     internal const string Owned = """
-        (select u.*, 'video' as kind, v.id::text as content_id, coalesce(v.title, v.file_name, '') as title, v.owner_id
+        (select u.*, 'video' as kind, v.id::text as content_id, v.title, v.file_name, v.owner_id
          from lti_uses u join videos v on v.id = u.video_id and v.state <> 'DELETED'
          union all
-         select u.*, 'playlist', l.id::text, l.title, l.owner_id from lti_uses u join playlists l on l.id = u.playlist_id
+         select u.*, 'playlist', l.id::text, l.title, null, l.owner_id from lti_uses u join playlists l on l.id = u.playlist_id
          union all
-         select u.*, 'channel', c.id, c.title, c.owner_id from lti_uses u join channels c on c.id = u.channel_id) u
+         select u.*, 'channel', c.id, c.title, null, c.owner_id from lti_uses u join channels c on c.id = u.channel_id) u
         """;
 
     /// <summary>Newest first.</summary>
-    public Task<List<LtiUse>> ListAsync(Guid ownerId, string? state, Guid? below, int most, CancellationToken ct) =>
+    public Task<List<LtiUse>> ListAsync(Guid ownerId, string? state, Guid? courseId, Guid? below, int most, CancellationToken ct) =>
         database.Source.ListAsync(
             $"""
-            select u.id, u.kind, u.content_id, u.title, n.name as course, p.name as platform, {State} as state,
-                c.deployment_id, c.context_id
+            select u.id, u.kind, u.content_id, u.title as own_title, n.name as course, p.name as platform, {State} as state,
+                c.deployment_id, c.context_id, u.group_id as course_id, u.file_name
             from {Owned}
             join groups n on n.id = u.group_id join lti_courses c on c.group_id = u.group_id join lti_platforms p on p.id = c.platform_id
-            where u.owner_id = $1 and ($2::text is null or {State} = $2) and ($3::uuid is null or u.id < $3) order by u.id desc limit $4
+            where u.owner_id = $1 and ($2::text is null or {State} = $2) and ($3::uuid is null or u.group_id = $3)
+                and ($4::uuid is null or u.id < $4) order by u.id desc limit $5
             """,
-            [ownerId, state, below, most],
-            row => row.Map(rows => rows.GetRowParser<LtiUse>()),
+            [ownerId, state, courseId, below, most],
+            row =>
+                row.Map(rows => rows.GetRowParser<LtiUse>(), nameof(LtiUse.Title)) with
+                {
+                    Title = OwnerFields.TitleOf(row.GetNullable<string>("own_title"), row.GetNullable<string>("file_name")),
+                },
+            ct
+        );
+
+    /// <summary>Names a use's owner. Only instructors of the owner's own platform get the address.</summary>
+    public Task<string?> WhomToAskAsync(Guid id, Guid platformId, CancellationToken ct) =>
+        database.Source.ScalarAsync<string>(
+            $"""
+            select coalesce(o.display_name, case when exists (select from lti_identities i where i.user_id = o.id and i.platform_id = $2)
+                then case when o.email like '%@lti.invalid' then nullif(split_part(o.email, '.', 1), 'instructor') else o.email end end)
+            from {Owned} join users o on o.id = u.owner_id and o.disabled_at is null where u.id = $1
+            """,
+            [id, platformId],
             ct
         );
 
@@ -76,6 +95,13 @@ public sealed class LtiUses(LifecycleDatabase database)
         string action,
         CancellationToken ct
     )
+    {
+        var outcome = await DecideAsync(transaction, id, action, ct);
+        await (outcome == GrantOutcome.Saved ? transaction.CommitAsync(ct) : Task.CompletedTask);
+        return outcome;
+    }
+
+    internal static async Task<GrantOutcome> DecideAsync(LifecycleTransaction transaction, Guid id, string action, CancellationToken ct)
     {
         var connection = transaction.Connection;
         var (groupId, target) = await connection.FirstAsync(
@@ -104,13 +130,12 @@ public sealed class LtiUses(LifecycleDatabase database)
         }
 
         await transaction.AuditAsync(action, id, [("group_id", $"{groupId}"), ("opens", target.Resource.Id)], ct);
-        await transaction.CommitAsync(ct);
         return GrantOutcome.Saved;
     }
 
     internal static async Task<bool> LockAsync(LifecycleTransaction transaction, Guid groupId, GrantTarget target, CancellationToken ct) =>
         await GrantStore.LockGranteeAsync(transaction, groupId, ct) is not null && await target.LockAsync(transaction, ct);
 
-    private static GrantTarget TargetOf(string kind, AccessResource resource) =>
+    internal static GrantTarget TargetOf(string kind, AccessResource resource) =>
         new(new[] { SharedKind.Video, SharedKind.Playlist, SharedKind.Channel }.Single(each => each.Name == kind), resource);
 }

@@ -1,10 +1,11 @@
-using VideoPlatform.Management.Videos;
-
 namespace VideoPlatform.Management.Lti;
 
 /// <summary>What a launch opens, and what a learner has watched of it.</summary>
 internal static class LtiViewingRoutes
 {
+    private const int Parts = 100;
+    private const int MaxRanges = 1000;
+
     public static void MapLtiViewing(this IEndpointRouteBuilder routes)
     {
         var session = routes.MapLtiSession(isForInstructors: false).AllowViewers();
@@ -18,15 +19,23 @@ internal static class LtiViewingRoutes
             .MapPost("/progress", RecordAsync)
             .Describe("recordLtiProgress", "Report what a learner has played of a graded link")
             .InLtiSession()
-            .Takes<LtiProgressRequest>($$"""{"video_id":"{{Example.Entry}}","parts":"{{new string('1', LtiScores.Parts)}}"}""")
-            .Returns<LtiProgressBody>(200, "The share that goes to the gradebook.", """{"percent":100}""")
+            .Takes<LtiProgressRequest>($$"""{"video_id":"{{Example.Entry}}","duration":600,"played":[{"start":0,"end":300}]}""")
+            .Returns<LtiProgressBody>(200, "The share that goes to the gradebook.", """{"percent":50,"is_overridden":false}""")
             .Fails(Problems.UnknownVideo);
     }
 
+    /// <summary>The platform decides: an instructor can add a column there, whatever was ticked here.</summary>
     private static bool IsGraded(LtiSession session, LtiLink? link) =>
-        link is { IsGraded: true, State: LtiUses.Active } && session.LineItem is not null;
+        link is { Target.ChannelId: null, State: LtiUses.Active } && session.LineItem is not null;
 
-    private static async Task<IResult> OpenAsync(HttpRequest request, LtiLinks links, LinkedContent contents, CancellationToken ct)
+    private static async Task<IResult> OpenAsync(
+        HttpRequest request,
+        LtiLinks links,
+        LtiUses uses,
+        LinkedContent contents,
+        LtiProgress progress,
+        CancellationToken ct
+    )
     {
         var session = request.Launch();
         var canShare = session.IsInstructor && session.User.Role != Role.Viewer;
@@ -34,18 +43,34 @@ internal static class LtiViewingRoutes
             session.Return is not null ? "picking"
             : session.LinkId is null ? "unlinked"
             : "missing";
-        LtiSessionBody body = new(state, canShare, session.IsConnected, session.Return?.TakesGrades == true, null, null);
-        if (await links.FindAsync(session, ct) is { } link && await contents.FindAsync(link.Target, ct) is { } content)
+        LtiSessionBody body = new(state, canShare, session.IsConnected, session.Return?.TakesGrades == true, null, null)
         {
-            body = body with
-            {
-                State = link.State,
-                IsGraded = IsGraded(session, link),
-                UseId = canShare && session.Principal.May(AccessAction.Manage, content.Resource) ? link.UseId : null,
-                Content = link.State == LtiUses.Active ? await contents.OpenAsync(content, session.Principal, request, ct) : null,
-            };
+            SuggestsGrade = session.SuggestsGrade ? true : null,
+            IsGuest = session.IsGuest ? true : null,
+        };
+        if (await links.FindAsync(session, ct) is not { } link || await contents.FindAsync(link.Target, ct) is not { } content)
+        {
+            return PlainJson.Answer(body, LtiJson.Default.LtiSessionBody);
         }
 
+        if (IsGraded(session, link) && await progress.HasScoreAsync(session, ct))
+        {
+            await progress.RecordAsync(session, await contents.CountedAsync(link.Target, ct), null, isOpening: true, ct);
+        }
+
+        var (isActive, decides) = (link.State == LtiUses.Active, canShare && session.Principal.May(AccessAction.Manage, content.Resource));
+        body = body with
+        {
+            State = link.State,
+            IsGraded = IsGraded(session, link),
+            UseId = decides ? link.UseId : null,
+            CourseId = decides ? session.GroupId : null,
+            Owner =
+                session.IsInstructor && link.State == LtiUses.Requested && !decides
+                    ? await uses.WhomToAskAsync(link.UseId, session.PlatformId, ct)
+                    : null,
+            Content = isActive ? await contents.OpenAsync(content, session.Principal, request, ct) : null,
+        };
         return PlainJson.Answer(body, LtiJson.Default.LtiSessionBody);
     }
 
@@ -54,13 +79,13 @@ internal static class LtiViewingRoutes
         HttpRequest request,
         LtiLinks links,
         LinkedContent contents,
-        LtiScores scores,
+        LtiProgress progress,
         CancellationToken ct
     )
     {
-        if (body.Parts is not { Length: LtiScores.Parts } parts || parts.AsSpan().ContainsAnyExcept('0', '1'))
+        if (RuleBrokenBy(body) is { } rule)
         {
-            return Problems.InvalidField.ToResult($"parts must be {LtiScores.Parts} digits, each 0 or 1.");
+            return Problems.InvalidField.ToResult(rule);
         }
 
         var session = request.Launch();
@@ -69,17 +94,36 @@ internal static class LtiViewingRoutes
             return Problems.Forbidden.ToResult("This launch has no grade, so nothing is recorded.");
         }
 
-        var seconds = ((await contents.FindAsync(link.Target, ct))?.Videos ?? [])
-            .Where(video => video.State != VideoState.Failed)
-            .ToDictionary(
-                video => video.Id,
-                video => Math.Max(VideoBody.Of(video, request, "").Duration ?? 0, video.State == VideoState.Ready ? 1 : 0)
-            );
-        return Guid.TryParse(body.VideoId, out var id) && seconds.ContainsKey(id)
-            ? PlainJson.Answer(
-                new LtiProgressBody(await scores.RecordAsync(session, id, parts, seconds, ct)),
-                LtiJson.Default.LtiProgressBody
-            )
-            : Problems.UnknownVideo.ToResult();
+        var counted = await contents.CountedAsync(link.Target, ct);
+        if (!Guid.TryParse(body.VideoId, out var id) || counted.Find(each => each.VideoId == id) is not { } served)
+        {
+            return Problems.UnknownVideo.ToResult();
+        }
+
+        (ShownFile, string)? played = body switch
+        {
+            { Played: [_, ..] ranges, Duration: { } duration }
+                when await progress.FindPlayedAsync(id, duration, body.Age ?? 0, ct) is { } version => (
+                version,
+                version.TimesOf(ranges, duration)
+            ),
+            { Played: null, Parts: { } parts } when parts.Contains('1') => (served, served.TimesOf(parts)),
+            _ => null,
+        };
+        return PlainJson.Answer(
+            await progress.RecordAsync(session, counted, played, isOpening: false, ct),
+            LtiJson.Default.LtiProgressBody
+        );
     }
+
+    private static string? RuleBrokenBy(LtiProgressRequest body) =>
+        body switch
+        {
+            { Played: null, Parts: { Length: Parts } parts } when !parts.AsSpan().ContainsAnyExcept('0', '1') => null,
+            { Played: null } => $"played is required, or else parts: {Parts} digits, each 0 or 1.",
+            { Played: [] } => null,
+            { Played: { Count: <= MaxRanges } ranges, Duration: > 0 and < int.MaxValue, Age: null or (>= 0 and < int.MaxValue) }
+                when ranges.All(range => range is { Start: >= 0 } && range.Start <= range.End) => null,
+            _ => $"played must be up to {MaxRanges} ranges with 0 <= start <= end, and needs a duration. age cannot be negative.",
+        };
 }

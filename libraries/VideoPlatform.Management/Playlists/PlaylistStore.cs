@@ -58,6 +58,19 @@ public sealed class PlaylistStore(LifecycleDatabase database)
             ct
         );
 
+    /// <summary>Reads the visible videos, and those that would be visible if their deletion were undone.</summary>
+    public Task<List<VideoDetails>> VideosWithRestorableAsync(Guid id, CancellationToken ct) =>
+        database.Source.ListAsync(
+            $"""
+            select {VideoStore.Columns} {VideoStore.Tables}
+            where v.id = any(array(select unnest(visible_ids) from ({Select} where l.id = $2) l))
+                and (v.state <> 'DELETED' or exists (select from restorable_videos r where r.video_id = v.id and r.until > now()))
+            """,
+            [VideoLifecycle.VisibleNames.Append("DELETED").ToArray(), id],
+            VideoStore.Map,
+            ct
+        );
+
     /// <param name="fill">Gets an empty, private playlist.</param>
     public async Task<PlaylistOutcome> CreateAsync(Guid id, Guid ownerId, Func<VideoPlaylist, VideoPlaylist> fill, CancellationToken ct)
     {

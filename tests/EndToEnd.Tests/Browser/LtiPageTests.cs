@@ -151,4 +151,65 @@ public sealed class LtiPageTests(Platform platform)
         await Expect(page.GetByText("This page has expired")).ToBeVisibleAsync();
         Assert.True(visitor.Errors.Count == 0, string.Join('\n', visitor.Errors));
     }
+
+    [Fact]
+    public async Task A_launch_uses_Blackboards_storage_speaks_its_language_and_fits_any_frame()
+    {
+        using var owner = await Account.NewAsync(platform);
+        var videos = await Task.WhenAll(Engines.Lectures.UploadAsync(platform, owner), Engines.Lectures.UploadAsync(platform, owner));
+        await Task.WhenAll(videos.Select(video => Engines.Lectures.MakePrivateAsync(owner, video)));
+        await using var lms = await TestLms.StartAsync(new(platform.Http.BaseAddress!, "/lti/jwks"));
+        lms.Dialect = LmsDialect.Blackboard;
+        await platform.Admin.PostForJsonAsync("/api/v1/lti/platforms", lms.Settings);
+        await using var visitor = await Visitor.OpenAsync(platform, owner);
+        var (page, frame, outside) = (visitor.Page, visitor.Page.FrameLocator("[name=tool]"), visitor.Page.Locator("[name=tool]"));
+        await page.Context.AddInitScriptAsync(DenyStorage);
+        await page.GotoAsync(lms.PageOf(lms.ClaimsOf("teacher", "a")));
+        await frame.GetByText("I already have an account").PressAsync("Enter");
+        await frame
+            .GetByLabel("Connection code")
+            .FillAsync($"{(await owner.PostAsync("/api/v1/auth/lti/connections")).GetProperty("code")}");
+        await page.Keyboard.PressAsync("Enter");
+        await Expect(frame.Locator(".thumb img").First).Not.ToHaveJSPropertyAsync("naturalWidth", 0);
+        await frame.Locator("[name=graded]").CheckAsync();
+        await frame.Locator($"[data-id='{videos[0]}'] button").ClickAsync();
+        await frame.Locator("pre").WaitForAsync();
+        await page.GotoAsync(lms.PageOf(lms.ClaimsOf("teacher", "a")));
+        await Expect(frame.Locator("[name=graded]")).ToBeCheckedAsync();
+        await frame.Locator($"[data-id='{videos[1]}'] button").ClickAsync();
+        var claims = lms.ClaimsOf("pupil", "b", await frame.Locator("pre").InnerTextAsync());
+        claims["locale"] = "de-AT";
+        await page.GotoAsync(lms.PageOf(claims));
+        await Expect(frame.Locator("html")).ToHaveAttributeAsync("lang", "de");
+        await frame.Locator("[data-lti=launch]:not(:has-text('…'))").WaitForAsync();
+
+        await page.GotoAsync("/account/courses");
+        await page.GetByText("Allow all that an earlier course has").ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Biology <a>" }).ClickAsync();
+        await Expect(page.GetByText("Allow 2 links")).ToBeVisibleAsync();
+        Assert.Empty(await Axe.FindingsAsync(page));
+        await visitor.PressAsync("Allow 2 links");
+        await Expect(page.GetByText("Can watch", new() { Exact = true })).ToHaveCountAsync(4);
+
+        await page.GotoAsync(lms.PageOf(claims));
+        await frame.Locator("media-controller[mediaduration]").WaitForAsync(new() { Timeout = Visitor.WithinMilliseconds });
+        await frame.Locator("body").EvaluateAsync("() => location.reload()");
+        await Expect(frame.Locator(".lti-bar")).ToContainTextAsync("Angesehen");
+        Assert.InRange(await outside.EvaluateAsync<int>("frame => +frame.dataset.asked"), 400, 800);
+        foreach (var (width, height) in new[] { (360, 640), (800, 142) })
+        {
+            await outside.EvaluateAsync($"frame => Object.assign(frame, {{ width: {width}, height: {height} }})");
+            await Expect(frame.Locator("[data-full-screen]")).ToBeInViewportAsync(new() { Ratio = 1 });
+            await Expect(frame.Locator(".lti-bar p")).ToBeInViewportAsync(new() { Ratio = 1 });
+            var (player, controls) = (
+                await frame.Locator(".player").BoundingBoxAsync(),
+                await frame.Locator(".controls").BoundingBoxAsync()
+            );
+            Assert.True(height > width ? player!.Height <= width : controls!.Height <= height / 3, $"{player!.Height}, {controls!.Height}");
+        }
+
+        await frame.Locator("[data-full-screen]").ClickAsync();
+        await frame.Locator(".player:fullscreen").WaitForAsync();
+        Assert.True(visitor.Errors.Count == 0, string.Join('\n', visitor.Errors));
+    }
 }

@@ -14,7 +14,7 @@ public sealed partial class LtiTests
         await Poll.UntilAsync(() => !_lms.Scores.IsEmpty, Timely.Within(10), "the score");
         var first = _lms.LastScoreTime;
 
-        await shared.Store.ExecuteAsync("update lti_scores set due = now(), lease_token = null");
+        await shared.Store.ExecuteAsync("update lti_scores set due = now(), attempts = 1"); // as if its attempt had died
 
         await Poll.UntilAsync(() => _lms.Scores.Count == 2, Timely.Within(10), "the repetition");
         Assert.Equal(first, _lms.LastScoreTime);

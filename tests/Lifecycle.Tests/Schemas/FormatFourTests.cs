@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using Microsoft.Extensions.Logging;
 using Npgsql;
 using VideoPlatform.Data;
@@ -23,7 +21,7 @@ public sealed class FormatFourTests(Servers servers)
     [Fact]
     public async Task It_waits_for_older_services_stores_the_truth_and_then_refuses_them()
     {
-        var database = await FormatThreeAsync();
+        var database = await OlderSchema.CreateAsync(servers, last: 50);
         await using var source = NpgsqlDataSource.Create(database);
         await source.ExecuteAsync(Rows, [], Ct);
         await using var older = NpgsqlDataSource.Create($"{database};Application Name=Streaming.Api;Pooling=false");
@@ -66,7 +64,7 @@ public sealed class FormatFourTests(Servers servers)
     [Fact]
     public async Task An_old_link_opens_its_owner_s_videos_and_only_an_unchanged_invited_address_is_verified()
     {
-        await using var source = NpgsqlDataSource.Create(await FormatThreeAsync());
+        await using var source = NpgsqlDataSource.Create(await OlderSchema.CreateAsync(servers, last: 50));
         await source.ExecuteAsync(
             """
             insert into users (id, email, password_hash, role)
@@ -89,34 +87,5 @@ public sealed class FormatFourTests(Servers servers)
         const string Linked = "select string_agg(title, ' ') from linked_videos join videos on id = video_id";
         Assert.Equal("registered", await source.ScalarAsync<string>(Linked, [], Ct));
         Assert.Equal("invited", await source.ScalarAsync<string>("select string_agg(verified_email, ' ') from users", [], Ct));
-    }
-
-    private async Task<string> FormatThreeAsync()
-    {
-        var database = await MigratedDatabase.CreateAsync(servers.Postgres, PlatformDatabase.Videos, Ct); // creates the roles
-        await using var source = NpgsqlDataSource.Create(database);
-        await source.ExecuteAsync(
-            """
-            drop schema public cascade; create schema public; grant usage on schema public to public;
-            create table schema_migrations (name text primary key, checksum text not null, applied_at timestamptz not null default now())
-            """,
-            [],
-            Ct
-        );
-        var scripts = PlatformDatabase.Videos.Scripts;
-        foreach (
-            var name in scripts
-                .GetManifestResourceNames()
-                .Where(name => int.TryParse(name[..3], out var number) && number is >= 1 and <= 50)
-                .Order(StringComparer.Ordinal)
-        )
-        {
-            var sql = scripts.ReadSql(name);
-            await source.ExecuteAsync($"begin; {sql}\n; commit", [], Ct);
-            var checksum = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(sql)));
-            await source.ExecuteAsync("insert into schema_migrations values ($1, $2)", [name, checksum], Ct);
-        }
-
-        return database;
     }
 }

@@ -18,6 +18,17 @@ public sealed partial class TestLms
         </script>
         """;
 
+    private const string Resizing = """
+        <script>
+          addEventListener('message', ({ data }) => {
+            if (data.subject === 'lti.frameResize') document.querySelector('[name=tool]').dataset.asked = data.height;
+          });
+        </script>
+        """;
+
+    /// <summary>Blackboard's storage is a frame of its own, which it names only at the login.</summary>
+    private string StorageFrame => Dialect == LmsDialect.Blackboard ? "lti_storage_frame" : "_parent";
+
     /// <summary>Returns the address of a course's page, which launches the tool in a frame.</summary>
     public string PageOf(JsonObject claims, bool hasStorage = true) =>
         $"{Issuer}/course?hasStorage={hasStorage}&claims={Uri.EscapeDataString(claims.ToJsonString())}";
@@ -34,14 +45,20 @@ public sealed partial class TestLms
     {
         _app.MapGet("/course", (bool hasStorage, string claims) =>
             Post(
-                $"{(hasStorage ? Storage : "")}<iframe name=tool width=760 height=520 allow=autoplay></iframe>",
+                $"{Resizing}{(hasStorage && StorageFrame == "_parent" ? Storage : "")}"
+                    + "<iframe name=tool width=760 height=520 allow='autoplay *; fullscreen *'></iframe>"
+                    + (
+                        StorageFrame == "_parent"
+                            ? ""
+                            : $"<iframe name={StorageFrame} hidden srcdoc='{WebUtility.HtmlEncode(Storage)}'></iframe>"
+                    ),
                 $"{new Uri(ToolKeys, "/lti/login")}",
                 "tool",
                 ("iss", Issuer),
                 ("client_id", ClientId),
                 ("login_hint", "a person"),
                 ("lti_message_hint", claims),
-                ("lti_storage_target", hasStorage ? "_parent" : "")
+                ("lti_storage_target", hasStorage ? StorageFrame : "")
             )
         );
         _app.MapGet("/auth", (HttpRequest request, string state, string nonce) =>

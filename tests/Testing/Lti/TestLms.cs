@@ -14,6 +14,7 @@ public sealed partial class TestLms : IAsyncDisposable
 {
     public const string Claim = "https://purl.imsglobal.org/spec/lti/claim/";
     public const string DeepLinkClaim = "https://purl.imsglobal.org/spec/lti-dl/claim/";
+    public const string GradeClaim = "https://purl.imsglobal.org/spec/lti-ags/claim/endpoint";
     public const string ToolConfiguration = "https://purl.imsglobal.org/spec/lti-tool-configuration";
 
     public const string ResultScope = "https://purl.imsglobal.org/spec/lti-ags/scope/result.readonly";
@@ -36,20 +37,9 @@ public sealed partial class TestLms : IAsyncDisposable
 
     public int KeyReads { get; private set; }
 
+    public LmsDialect? Dialect { get; set; }
+
     public bool RefusesKeys { get; set; }
-
-    public bool HangsOnScores { get; set; }
-
-    public DateTimeOffset LastScoreTime { get; private set; }
-
-    public bool RefusesScores { get; set; }
-
-    public JsonObject? LastScore { get; private set; }
-
-    /// <summary>The response to a read of the gradebook. While it is null, launches do not offer that.</summary>
-    public (int Status, string Body)? Grades { get; set; }
-
-    public ConcurrentQueue<(string Course, string Person, int Score, string Progress)> Scores { get; } = [];
 
     /// <summary>What the tool has sent in a dynamic registration.</summary>
     public JsonObject? Registered { get; private set; }
@@ -67,12 +57,13 @@ public sealed partial class TestLms : IAsyncDisposable
             jwks_url = $"{Issuer}/keys",
         };
 
-    private string Scope => Grades is null ? ScoreScope : $"{ScoreScope} {ResultScope}";
+    private string Scope => Grades is null && Dialect is null ? ScoreScope : $"{ScoreScope} {ResultScope}";
 
     public static async Task<TestLms> StartAsync(Uri toolKeys)
     {
         TestLms lms = new(toolKeys);
         lms.MapServices();
+        lms.MapGradebook();
         lms.MapPages();
         await lms._app.StartAsync(Ct);
         return lms;
@@ -90,7 +81,7 @@ public sealed partial class TestLms : IAsyncDisposable
     {
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
         var role = person.StartsWith("teacher", StringComparison.Ordinal) ? "Instructor" : "Learner";
-        return JsonNode
+        var claims = JsonNode
             .Parse(
                 $$"""
                 {"iss":"{{Issuer}}","aud":"{{ClientId}}","sub":"{{person}}","name":"Zoë Ames","iat":{{now}},"exp":{{now + 300}},
@@ -100,13 +91,19 @@ public sealed partial class TestLms : IAsyncDisposable
                 "{{Claim}}custom":{"link":"{{link}}","context_history":"{{history ?? "$Context.id.history"}}"},
                 "{{DeepLinkClaim}}deep_linking_settings":
                   {"deep_link_return_url":"{{Issuer}}/return","accept_types":["ltiResourceLink"],"data":"opaque"},
-                "https://purl.imsglobal.org/spec/lti-ags/claim/endpoint":
+                "{{GradeClaim}}":
                   {"scope":["{{Scope.Replace(" ", "\",\"")}}"],"lineitem":"{{Issuer}}/item?course={{course}}"},
                 "{{Claim}}roles":["http://purl.imsglobal.org/vocab/lis/v2/membership#{{role}}",
                   "http://purl.imsglobal.org/vocab/lis/v2/institution/person#Administrator"]}
                 """
             )!
             .AsObject();
+        if (link is null || LinksWithoutColumn.Contains(link))
+        {
+            claims[GradeClaim]!.AsObject().Remove("lineitem");
+        }
+
+        return claims;
     }
 
     public string Sign(JsonObject claims, SecurityKey? key = null) =>
@@ -117,8 +114,17 @@ public sealed partial class TestLms : IAsyncDisposable
     {
         var claims = await VerifyAsync(jwt, Issuer);
         Assert.Equal("LtiDeepLinkingResponse opaque", $"{claims[$"{Claim}message_type"]} {claims[$"{DeepLinkClaim}data"]}");
-        LastItem = Assert.Single(claims[$"{DeepLinkClaim}content_items"]!.AsArray())!;
-        return $"{LastItem["custom"]!["link"]}";
+        Assert.True(Dialect != LmsDialect.Blackboard || $"{claims["sub"]}" == ClientId, "Blackboard requires the client id as sub.");
+        var item = Assert.Single(claims[$"{DeepLinkClaim}content_items"]!.AsArray())!;
+        var link = $"{item["custom"]!["link"]}";
+        if (item["lineItem"] is null)
+        {
+            LinksWithoutColumn.Add(link);
+            Gradebook.Clear(); // as Moodle does with an activity whose content is selected again
+        }
+
+        LastItem = item;
+        return link;
     }
 
     public JsonNode? LastItem { get; set; }
@@ -166,6 +172,7 @@ public sealed partial class TestLms : IAsyncDisposable
                 authorization_endpoint = $"{Issuer}/auth",
                 token_endpoint = $"{Issuer}/token",
                 jwks_uri = $"{Issuer}/keys",
+                authorization_server = Dialect == LmsDialect.Canvas ? new Uri(Issuer).Host : null, // but /token does not accept it
                 scopes_supported = new[] { ScoreScope, ResultScope },
                 registration_endpoint = $"{Issuer}/register",
             });
@@ -178,34 +185,12 @@ public sealed partial class TestLms : IAsyncDisposable
         _app.MapPost("/token", async (HttpRequest request) =>
         {
             var form = await request.ReadFormAsync(Ct);
-            Assert.Equal($"client_credentials {Scope}", $"{form["grant_type"]} {form["scope"]}");
+            Assert.Contains(
+                $"{form["grant_type"]} {form["scope"]}",
+                (string[])[$"client_credentials {Scope}", $"client_credentials {ScoreScope}"]
+            );
             Assert.Equal(ClientId, $"{(await VerifyAsync(form["client_assertion"], $"{Issuer}/token"))["sub"]}");
             return new { access_token = "to-grade", expires_in = 3600 };
-        });
-        _app.MapGet("/item/results", (HttpRequest request) =>
-        {
-            Assert.Equal("Bearer to-grade", request.Headers.Authorization);
-            Assert.Equal("application/vnd.ims.lis.v2.resultcontainer+json", request.Headers.Accept);
-            Assert.Equal(["course", "user_id"], request.Query.Keys);
-            return Results.Text(Grades?.Body, statusCode: Grades?.Status);
-        });
-        _app.MapPost("/item/scores", async (HttpRequest request, string course, JsonObject score) =>
-        {
-            Assert.Equal("Bearer to-grade application/vnd.ims.lis.v1.score+json", $"{request.Headers.Authorization} {request.ContentType}");
-            if (HangsOnScores)
-            {
-                await new TaskCompletionSource().Task.WaitAsync(request.HttpContext.RequestAborted);
-            }
-
-            if (RefusesScores)
-            {
-                return Results.StatusCode(503);
-            }
-
-            LastScore = score;
-            LastScoreTime = (DateTimeOffset)score["timestamp"]!;
-            Scores.Enqueue((course, $"{score["userId"]}", (int)score["scoreGiven"]!, $"{score["activityProgress"]}"));
-            return Results.NoContent();
         });
     }
 }

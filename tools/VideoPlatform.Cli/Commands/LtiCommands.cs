@@ -4,6 +4,7 @@ internal static class LtiCommands
 {
     private static readonly Argument<Guid> _platform = new("platform") { Description = "An id from 'vp lti list'" };
     private static readonly Argument<Guid> _use = new("use") { Description = "An id from 'vp lti uses'" };
+    private static readonly Option<Guid?> _like = new("--like") { Description = "All that this course from 'vp lti courses' can watch" };
     private static readonly Option<string> _name = new("--name") { Description = "The name that owners see" };
     private static readonly Option<string> _issuer = new("--issuer") { Description = "The platform's issuer", Required = true };
     private static readonly Option<string> _client = new("--client-id") { Description = "The tool's id there", Required = true };
@@ -27,11 +28,18 @@ internal static class LtiCommands
             CommandCall.Define("edit", "Change a learning platform", [_platform, .. _settings], async (call, ct) =>
                 Print(call, [await call.Client.UpdateLtiPlatformAsync(call.Get(_platform), EditOf(call), ct)])
             ),
+            CommandCall.Define(
+                "check",
+                "Check that a learning platform and this site can read each other's keys",
+                [_platform],
+                (call, ct) => call.Client.CheckLtiPlatformAsync(call.Get(_platform), ct)
+            ),
             CommandCall.Define("remove", "Remove a learning platform, with its courses and grades", [_platform], (call, ct) =>
                 call.Client.DeleteLtiPlatformAsync(call.Get(_platform), ct)
             ),
             CommandCall.Define("uses", "List the courses that link to your videos, playlists and channels", [], UsesAsync),
-            CommandCall.Define("allow", "Let a course watch", [_use], (call, ct) => call.Client.AllowLtiUseAsync(call.Get(_use), ct)),
+            CommandCall.Define("courses", "List the courses that can watch something of yours", [], CoursesAsync),
+            CommandCall.Define("allow", "Let a course watch", [_use, _like], AllowAsync),
             CommandCall.Define("end", "End a course's access", [_use], (call, ct) => call.Client.EndLtiUseAsync(call.Get(_use), ct)),
         };
 
@@ -58,10 +66,33 @@ internal static class LtiCommands
         call.Print.Result(link, link.Url);
     }
 
-    private static async Task UsesAsync(CommandCall call, CancellationToken ct) =>
+    private static async Task CoursesAsync(CommandCall call, CancellationToken ct) =>
         call.Print.Table(
-            await call.Client.ListLtiUsesAsync(ct: ct).ToListAsync(ct),
-            ["ID", "STATE", "PLATFORM", "DEPLOYMENT", "CONTEXT", "COURSE", "TITLE"],
-            each => [each.Id, each.State, each.Platform, each.DeploymentId, each.ContextId, each.Course, each.Title]
+            await call.Client.ListLtiCoursesAsync(ct).ToListAsync(ct),
+            ["ID", "USES", "PLATFORM", "DEPLOYMENT", "CONTEXT", "COURSE"],
+            each => [each.Id, each.Uses, each.Platform, each.DeploymentId, each.ContextId, each.Name]
+        );
+
+    private static async Task AllowAsync(CommandCall call, CancellationToken ct)
+    {
+        if (call.Get(_like) is not { } earlier)
+        {
+            await call.Client.AllowLtiUseAsync(call.Get(_use), ct);
+            return;
+        }
+
+        // The API refuses an empty id like any course that has not asked.
+        var asking = await call.Client.ListLtiUsesAsync(ct: ct).FirstOrDefaultAsync(use => use.Id == call.Get(_use), ct);
+        var uses = await call.Client.ListLtiCourseUsesAsync(earlier, ct).ToListAsync(ct);
+        await call.Client.AllowLtiCourseAsync(asking?.CourseId ?? Guid.Empty, uses.ConvertAll(use => use.Id), ct);
+        Print(call, await call.Client.ListLtiCourseUsesAsync(asking!.CourseId, ct).ToListAsync(ct));
+    }
+
+    private static async Task UsesAsync(CommandCall call, CancellationToken ct) =>
+        Print(call, await call.Client.ListLtiUsesAsync(ct: ct).ToListAsync(ct));
+
+    private static void Print(CommandCall call, List<LtiUseInfo> uses) =>
+        call.Print.Table(uses, ["ID", "STATE", "PLATFORM", "DEPLOYMENT", "CONTEXT", "COURSE", "TITLE"], each =>
+            [each.Id, each.State, each.Platform, each.DeploymentId, each.ContextId, each.Course, each.Title]
         );
 }

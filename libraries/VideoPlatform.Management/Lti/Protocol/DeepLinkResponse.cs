@@ -29,6 +29,7 @@ internal static class DeepLinkResponse
         JsonObject claims = new()
         {
             ["iss"] = platform.ClientId,
+            ["sub"] = platform.ClientId, // Blackboard requires it
             ["aud"] = platform.Issuer,
             ["nonce"] = $"{Guid.NewGuid():N}",
             [$"{Claim}message_type"] = "LtiDeepLinkingResponse",

@@ -12,6 +12,9 @@ internal sealed class GradeDispatcher(
     /// <summary>About three days.</summary>
     private const int MaxAttempts = 80;
 
+    /// <summary>For a refusal that only a person can end. The score is sent again when the learner returns.</summary>
+    private const int MaxRefusals = 3;
+
     protected override int Slots => 8;
 
     protected override TimeSpan? DelayAfter(int attempt) =>
@@ -29,13 +32,14 @@ internal sealed class GradeDispatcher(
     {
         try
         {
-            await gradebook.RaiseAsync(item, ct);
+            await gradebook.AgreeAsync(item, ct);
             return new(AttemptEnd.Done);
         }
         catch (LtiException failure)
         {
             await (failure.IsTimeout ? scores.PauseAsync(item.PlatformId, ct) : Task.CompletedTask);
-            return new(AttemptEnd.Retry, failure.Message);
+            var isFinal = failure.Status is 400 or 404 or 409 or 412 or 422 && item.Attempt >= MaxRefusals;
+            return new(isFinal ? AttemptEnd.GivenUp : AttemptEnd.Retry, failure.Message) { Status = failure.Status };
         }
     }
 

@@ -13,6 +13,13 @@ public static class LaunchClaims
     /// <summary>A platform can put a whole token into the address or the data.</summary>
     private const int MaxReturnChars = 8000;
 
+    private static readonly string[] _admins =
+    [
+        $"{Roles}institution/person#Administrator",
+        $"{Roles}system/person#Administrator",
+        $"{Roles}system/person#SysAdmin",
+    ];
+
     /// <exception cref="LtiException">A claim is missing or invalid.</exception>
     public static LtiLaunch Read(Guid platformId, JsonElement claims)
     {
@@ -30,6 +37,8 @@ public static class LaunchClaims
         var roles = claims.ListAt($"{Claim}roles");
         var isInstructor = Has(roles, "Instructor") || Has(roles, "ContentDeveloper") || Has(roles, "Administrator");
         var isGradable = !isInstructor && Has(roles, "Learner") && grades.ListAt("scope").Contains(ScoreScope, StringComparer.Ordinal);
+        var column = grades.TextAt("lineitem") is var item && IsUrl(item) ? item : null;
+        var placement = claims.TextAt(CanvasPlacementClaim);
         return new(
             platformId,
             deployment,
@@ -40,6 +49,7 @@ public static class LaunchClaims
         {
             PersonName = claims.TextAt("name") ?? $"{claims.TextAt("given_name")} {claims.TextAt("family_name")}",
             IsInstructor = isInstructor,
+            IsGuest = isPicking && !isInstructor && !Has(roles, "Learner") && roles.Intersect(_admins, StringComparer.Ordinal).Any(),
             History =
             [
                 .. custom
@@ -49,9 +59,10 @@ public static class LaunchClaims
                     .Take(MaxHistory),
             ],
             LinkId = !isPicking && Guid.TryParse(custom.TextAt(LinkParameter), out var link) ? link : null,
-            LineItem = isGradable && grades.TextAt("lineitem") is var item && IsUrl(item) ? item : null,
+            LineItem = isGradable ? column : null,
+            HasColumn = column is not null || placement == "assignment_selection",
             SharesResults = grades.ListAt("scope").Contains(ResultScope, StringComparer.Ordinal),
-            Return = isPicking ? ReturnOf(claims.At($"{DeepLinkClaim}deep_linking_settings")) : null,
+            Return = isPicking ? ReturnOf(claims.At($"{DeepLinkClaim}deep_linking_settings"), placement) : null,
         };
     }
 
@@ -68,12 +79,14 @@ public static class LaunchClaims
         return title.Length > 0 ? title : null;
     }
 
-    private static DeepLinkReturn ReturnOf(JsonElement settings)
+    private static DeepLinkReturn ReturnOf(JsonElement settings, string? placement)
     {
         var (url, data) = (settings.TextAt("deep_link_return_url"), settings.TextAt("data"));
         Require(IsUrl(url, MaxReturnChars), "The launch has no valid return address.");
         Require(data is null || (data.Length <= MaxReturnChars && !data.Contains('\0')), "The launch's data is invalid.");
         Require(settings.ListAt("accept_types").Contains("ltiResourceLink", StringComparer.Ordinal), "This place accepts no LTI links.");
-        return new(url, data, settings.At("accept_lineitem").ValueKind != JsonValueKind.False);
+
+        // Canvas does not send accept_lineitem, and makes no column for a link in a text.
+        return new(url, data, settings.At("accept_lineitem").ValueKind != JsonValueKind.False && placement != "editor_button");
     }
 }

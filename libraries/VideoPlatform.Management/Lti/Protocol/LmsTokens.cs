@@ -26,7 +26,7 @@ internal sealed class LmsTokens(LtiPlatforms platforms, LmsHttp http, ToolKey ke
         {
             ["iss"] = platform.ClientId,
             ["sub"] = platform.ClientId,
-            ["aud"] = new JsonArray(platform.TokenAudience ?? platform.TokenUrl), // LTI-PHP can insist on a list
+            ["aud"] = AudiencesOf(platform),
             ["jti"] = $"{Guid.NewGuid()}",
         };
         using FormUrlEncodedContent form = new([
@@ -35,10 +35,31 @@ internal sealed class LmsTokens(LtiPlatforms platforms, LmsHttp http, ToolKey ke
             new("client_assertion", await key.SignAsync(assertion, ct)),
             new("scope", scope),
         ]);
-        var response = LtiValues.Parse(await http.SendAsync(platform.TokenUrl, null, form, ct));
-        var token = response.TextAt("access_token") ?? throw new LtiException("The learning platform has sent no access token.");
+        var response = LtiValues.Parse(await RequestAsync(platform, form, ct));
+        var token = response.TextAt("access_token")
+            ?? throw new LtiException("The learning platform has sent no access token.") { Status = 401 };
         var seconds = int.TryParse(response.TextAt("expires_in"), CultureInfo.InvariantCulture, out var given) ? given : 0;
         _tokens[(platformId, scope)] = (token, time.GetUtcNow().AddSeconds(Math.Clamp(seconds, 0, MaxTokenSeconds) / 2.0));
+        await platforms.NoteStepsAsync(platformId, [LtiSteps.Keys], ct);
         return token;
+    }
+
+    /// <summary>An older Canvas names an authorization server, but accepts only its token URL. LTI-PHP can insist on a list.</summary>
+    private static JsonArray AudiencesOf(LtiPlatform platform) =>
+        platform.TokenAudience is { } named && named != platform.TokenUrl
+            ? new(named, platform.TokenUrl)
+            : new((JsonNode)platform.TokenUrl);
+
+    private async Task<byte[]> RequestAsync(LtiPlatform platform, HttpContent form, CancellationToken ct)
+    {
+        try
+        {
+            return await http.SendAsync(platform.TokenUrl, null, form, ct);
+        }
+        catch (LtiException failure) when (failure.Status is <= 500 and not 429)
+        {
+            // Moodle responds with an error page if it cannot fetch our keys.
+            throw new LtiException($"The learning platform has refused this site's signature with {failure.Status}.") { Status = 401 };
+        }
     }
 }

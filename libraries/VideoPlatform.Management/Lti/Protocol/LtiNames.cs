@@ -10,7 +10,9 @@ internal static class LtiNames
     public const string ScoreScope = "https://purl.imsglobal.org/spec/lti-ags/scope/score";
     public const string ResultScope = "https://purl.imsglobal.org/spec/lti-ags/scope/result.readonly";
     public const string ToolConfiguration = "https://purl.imsglobal.org/spec/lti-tool-configuration";
-    public const string Membership = "http://purl.imsglobal.org/vocab/lis/v2/membership";
+    public const string Roles = "http://purl.imsglobal.org/vocab/lis/v2/";
+    public const string Membership = $"{Roles}membership";
+    public const string CanvasPlacementClaim = "https://www.instructure.com/placement";
     public const string HistoryVariable = "$Context.id.history";
 
     // Our custom parameters. Platforms change capitals and hyphens in such names.

@@ -4,7 +4,7 @@ using System.Globalization;
 namespace VideoPlatform.Management.Lti.Protocol;
 
 /// <summary>Reads a platform's JSON. A member of another type counts as absent.</summary>
-internal static class LtiValues
+public static class LtiValues
 {
     public const int MaxIdChars = 255;
     public const int MaxUrlChars = 1000;
@@ -41,6 +41,10 @@ internal static class LtiValues
         : [];
 
     public static bool IsId([NotNullWhen(true)] string? text) => text is { Length: > 0 and <= MaxIdChars } && text.IsText();
+
+    /// <summary>A subdomain counts: Blackboard's issuer is blackboard.com, and its services are at developer.blackboard.com.</summary>
+    public static bool IsInDomain(Uri address, Uri issuer) =>
+        $".{address.Authority}".EndsWith($".{issuer.Authority}", StringComparison.Ordinal);
 
     /// <summary>LTI requires TLS. A platform on this machine can do without.</summary>
     public static bool IsUrl([NotNullWhen(true)] string? text, int maxChars = MaxUrlChars) =>
