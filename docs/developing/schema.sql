@@ -1072,6 +1072,7 @@ create table lti_scores (
     sent_percents integer[] not null default '{}'::integer[],
     shown_grade double precision,
     shown_at text,
+    has_grade boolean not null default false,
     is_hidden boolean not null default false,
     is_overridden boolean not null default false,
     recent_percent integer not null default 0,

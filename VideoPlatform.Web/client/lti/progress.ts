@@ -5,7 +5,7 @@ import { t } from '../texts.js';
 import { call, type Refusal } from './api.ts';
 
 /** What was played of one loaded source. After an edit, the next one can be another version. */
-type Source = { loadedAt: number; duration: number; played: { start: number; end: number }[] };
+type Source = { engine?: object; loadedAt: number; duration: number; played: { start: number; end: number }[] };
 
 const everyMs = 30_000;
 const maxRanges = 1000;
@@ -19,7 +19,10 @@ export function reportProgress(root: HTMLElement, shown: Element): void {
 
   function follow({ type, target }: Event): void {
     const video = target as HTMLVideoElement;
-    if (type === 'loadedmetadata') sources.push({ loadedAt: Date.now(), duration: video.duration, played: [] });
+    const engine = (target as { api?: object }).api; // hls.js keeps its playlist when it recovers from an error
+    if (type === 'loadedmetadata' && (!engine || engine !== sources.at(-1)?.engine)) {
+      sources.push({ engine, loadedAt: Date.now(), duration: video.duration, played: [] });
+    }
     const source = sources.at(-1);
     const now = video.seeking || isEarly(video.src) || !Number.isFinite(video.duration) ? undefined : video.currentTime;
     if (

@@ -33,7 +33,8 @@ internal sealed class LtiProgress(LifecycleDatabase database)
             from video_versions p, coalesce(nullif((p.media ->> 'durationSeconds')::float8, 0), 1) seconds
             where p.video_id = $1 and p.created_at <= now() - $3
                 and coalesce(p.replaced_at, now()) > now() - $3 - interval '1 minute'
-                and (abs(seconds - $2) < 1 or p.version = 1 or p.created_at < now() - $3 - interval '1 minute')
+                and (abs(seconds - $2) < 1 or p.version = 1
+                    or (abs(seconds - $2) < seconds / 10 and p.created_at < now() - $3 - interval '1 minute'))
             order by abs(seconds - $2) < 1 desc, p.version desc limit 1
             """,
             [videoId, duration, TimeSpan.FromSeconds(age)],

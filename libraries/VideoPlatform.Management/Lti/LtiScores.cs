@@ -6,7 +6,7 @@ namespace VideoPlatform.Management.Lti;
 /// <param name="IsHidden">Whether it has shown nothing for that score.</param>
 /// <param name="IsOverridden">Whether it had another grade at the last look.</param>
 /// <param name="IsPresumed">Whether a score has arrived that the platform would show, but we have not looked.</param>
-/// <param name="HasArrived">Whether the platform has accepted <paramref name="Percent"/>.</param>
+/// <param name="HasArrived">Whether the platform has accepted <paramref name="Percent"/>. One that it hides is repeated.</param>
 public sealed record ClaimedScore(
     Guid Id,
     long LeaseToken,
@@ -47,7 +47,8 @@ public sealed class LtiScores(LifecycleDatabase database)
                 from lti_scores d join lti_courses c on c.group_id = d.group_id join lti_platforms p on p.id = c.platform_id
                 where d.due <= now() and (p.grades_paused_until is null or p.grades_paused_until <= now())
                 order by d.attempts, d.due limit $1 for no key update of d skip locked)
-            update lti_scores s set due = now() + $2, attempts = attempts + 1, lease_token = nextval('lease_tokens')
+            update lti_scores s set due = now() + $2, attempts = attempts + 1, lease_token = nextval('lease_tokens'),
+                has_grade = has_grade or (c.has_succeeded and c.sent_percents <> '{}')
             from claimed c, lti_identities i where s.id = c.id and i.id = s.identity_id
             returning s.id, s.lease_token, c.platform_id, i.subject, s.line_item, s.percent, s.changed_at, c.shares_results,
                 c.sent_percents || array(
@@ -56,8 +57,9 @@ public sealed class LtiScores(LifecycleDatabase database)
                         and o.identity_id = s.identity_id and o.id <> s.id and exists (
                             select from lti_progress here join lti_progress there using (video_id)
                             where here.score_id = s.id and there.score_id = o.id)) as sent_percents,
-                c.has_succeeded and c.sent_percents <> '{}' and not s.is_hidden and not c.hides_grades as is_presumed,
-                c.has_succeeded and c.sent_percents = array[s.percent] as has_arrived,
+                s.has_grade and not s.is_hidden and not c.hides_grades as is_presumed,
+                c.has_succeeded and c.sent_percents = array[s.percent]
+                    and not (s.is_hidden and not c.hides_grades and s.sent_at < now() - interval '1 hour') as has_arrived,
                 s.shown_grade, s.shown_at, s.is_hidden, s.is_overridden, s.reports, s.attempts as attempt
             """,
             [most, _lease],
@@ -99,7 +101,8 @@ public sealed class LtiScores(LifecycleDatabase database)
         var isHeld = await transaction.Connection.ExecuteAsync(
             """
             update lti_scores set percent = recent_percent, watched = '{}', sent_percents = '{}', shown_grade = null, shown_at = null,
-                is_overridden = false, reports = reports + 1, changed_at = greatest(now(), changed_at + interval '1 second')
+                is_overridden = false, has_grade = false, reports = reports + 1,
+                changed_at = greatest(now(), changed_at + interval '1 second')
             where id = $1 and lease_token = $2
             """,
             [score.Id, score.LeaseToken],

@@ -1,4 +1,3 @@
-using Lifecycle.Store.Descriptions;
 using VideoPlatform.Management.Sharing;
 
 namespace VideoPlatform.Management.Lti;
@@ -39,31 +38,27 @@ public sealed class LtiUses(LifecycleDatabase database)
         "g.group_id = u.group_id and (g.video_id = u.video_id or g.playlist_id = u.playlist_id or g.channel_id = u.channel_id)";
 
     internal const string Owned = """
-        (select u.*, 'video' as kind, v.id::text as content_id, v.title, v.file_name, v.owner_id
+        (select u.*, 'video' as kind, v.id::text as content_id, coalesce(v.title, v.file_name, '') as title, v.owner_id
          from lti_uses u join videos v on v.id = u.video_id and v.state <> 'DELETED'
          union all
-         select u.*, 'playlist', l.id::text, l.title, null, l.owner_id from lti_uses u join playlists l on l.id = u.playlist_id
+         select u.*, 'playlist', l.id::text, l.title, l.owner_id from lti_uses u join playlists l on l.id = u.playlist_id
          union all
-         select u.*, 'channel', c.id, c.title, null, c.owner_id from lti_uses u join channels c on c.id = u.channel_id) u
+         select u.*, 'channel', c.id, c.title, c.owner_id from lti_uses u join channels c on c.id = u.channel_id) u
         """;
 
     /// <summary>Newest first.</summary>
     public Task<List<LtiUse>> ListAsync(Guid ownerId, string? state, Guid? courseId, Guid? below, int most, CancellationToken ct) =>
         database.Source.ListAsync(
             $"""
-            select u.id, u.kind, u.content_id, u.title as own_title, n.name as course, p.name as platform, {State} as state,
-                c.deployment_id, c.context_id, u.group_id as course_id, u.file_name
+            select u.id, u.kind, u.content_id, u.title, n.name as course, p.name as platform, {State} as state,
+                c.deployment_id, c.context_id, u.group_id as course_id
             from {Owned}
             join groups n on n.id = u.group_id join lti_courses c on c.group_id = u.group_id join lti_platforms p on p.id = c.platform_id
             where u.owner_id = $1 and ($2::text is null or {State} = $2) and ($3::uuid is null or u.group_id = $3)
                 and ($4::uuid is null or u.id < $4) order by u.id desc limit $5
             """,
             [ownerId, state, courseId, below, most],
-            row =>
-                row.Map(rows => rows.GetRowParser<LtiUse>(), nameof(LtiUse.Title)) with
-                {
-                    Title = OwnerFields.TitleOf(row.GetNullable<string>("own_title"), row.GetNullable<string>("file_name")),
-                },
+            row => row.Map(rows => rows.GetRowParser<LtiUse>()),
             ct
         );
 

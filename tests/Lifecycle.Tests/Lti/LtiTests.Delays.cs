@@ -11,7 +11,7 @@ public sealed partial class LtiTests
     public async Task A_score_that_is_sent_again_has_the_time_of_its_change()
     {
         await PlayAsync(await LaunchAsync("pupil", "a", await LinkAsync(isGraded: true)), _video, 0, 40);
-        await Poll.UntilAsync(() => !_lms.Scores.IsEmpty, Timely.Within(10), "the score");
+        await SettleAsync();
         var first = _lms.LastScoreTime;
 
         await shared.Store.ExecuteAsync("update lti_scores set due = now(), attempts = 1"); // as if its attempt had died

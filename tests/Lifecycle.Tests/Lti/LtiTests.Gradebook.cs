@@ -115,8 +115,34 @@ public sealed partial class LtiTests
             await older.ExecuteAsync("rollback", [], Ct);
         }
 
+        _lms.Grades = (503, "");
         await PlayAsync(pupil, _video, 0, 10);
+        await Poll.UntilAsync(
+            () => shared.Store.ScalarAsync<bool>("select error is not null from lti_scores"),
+            Timely.Within(10),
+            "the outage"
+        );
+        _lms.Grades = null;
         Assert.Equal(10, await GradeAsync());
+    }
+
+    [Fact]
+    public async Task A_score_that_one_column_has_hidden_is_sent_again_after_an_hour()
+    {
+        (_lms.Dialect, _lms.Grades) = (LmsDialect.Moodle, (200, "[]"));
+        var link = await LinkAsync(isGraded: true);
+        var pupil = await LaunchAsync("pupil", "a", link);
+        await PlayAsync(pupil, _video, 0, 100);
+        await SettleAsync();
+        _lms.Grades = null;
+        _lms.Reset();
+        await PlayAsync(await LaunchAsync("classmate", "a", link), _video, 0, 10);
+        await SettleAsync();
+
+        await shared.Store.ExecuteAsync("update lti_scores set sent_at = sent_at - interval '61 minutes'");
+        await OpenAsync(pupil);
+
+        Assert.Equal(100, await GradeAsync());
     }
 
     [Fact]

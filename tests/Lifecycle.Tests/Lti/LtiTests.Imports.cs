@@ -44,7 +44,7 @@ public sealed partial class LtiTests
     }
 
     [Fact]
-    public async Task Lists_name_a_video_without_a_title_as_the_library_does()
+    public async Task The_picker_names_a_video_without_a_title_as_the_library_does()
     {
         var video = await LectureAsync(40);
         await LinkAsync(isGraded: true, id: video);
@@ -52,7 +52,7 @@ public sealed partial class LtiTests
         var choice = (await _teacher.ExpectAsync("GET lti/session/choices", null, "200")).GetProperty("choices")[0];
         var use = (await _owner.ExpectAsync("GET lti/uses", null, "200")).GetProperty("uses")[0];
 
-        Assert.Equal("a True a", $"{choice.Field("title")} {choice.Field("is_graded")} {use.Field("title")}");
+        Assert.Equal("a True a.mp4", $"{choice.Field("title")} {choice.Field("is_graded")} {use.Field("title")}");
     }
 
     [Fact]

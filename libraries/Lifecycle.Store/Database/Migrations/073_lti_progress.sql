@@ -8,6 +8,7 @@ alter table lti_scores
     add column sent_percents  integer[] not null default '{}', -- the last score that has arrived, and later ones that may have
     add column shown_grade    double precision,                -- what the gradebook has shown for the last score
     add column shown_at       text,                            -- the time that Moodle has given for that
+    add column has_grade      boolean not null default false,  -- a score has arrived since the last reset, even if it was never read
     add column is_hidden      boolean not null default false,  -- the gradebook has shown nothing for the last score
     add column is_overridden  boolean not null default false,  -- the gradebook has a grade that we have not sent
     add column recent_percent integer not null default 0,      -- of lti_progress.recent
