@@ -116,6 +116,7 @@ public sealed partial class LtiTests
         }
 
         _lms.Grades = (503, "");
+        await OpenAsync(pupil);
         await PlayAsync(pupil, _video, 0, 10);
         await Poll.UntilAsync(
             () => shared.Store.ScalarAsync<bool>("select error is not null from lti_scores"),
