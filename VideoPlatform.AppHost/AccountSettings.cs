@@ -24,12 +24,12 @@ internal static class AccountSettings
             });
     }
 
-    /// <summary>A new deployment registers by invitation. A run listens on loopback, and is open.</summary>
+    /// <summary>A new deployment registers by invitation until an admin chooses. A run listens on loopback, and is open.</summary>
     public static IResourceBuilder<ProjectResource> WithRegistration(this IResourceBuilder<ProjectResource> service) =>
         service.ApplicationBuilder is { ExecutionContext.IsPublishMode: true } builder
             ? service.WithEnvironment(
                 "Accounts__Registration",
-                builder.FindParameter("registration") ?? builder.AddParameter("registration", "invite", publishValueAsDefault: true)
+                builder.FindParameter("registration") ?? builder.AddParameter("registration", "page", publishValueAsDefault: true)
             )
             : service;
 

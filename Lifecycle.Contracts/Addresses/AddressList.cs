@@ -21,7 +21,7 @@ public sealed class AddressList
     internal const int MaxColumns = 100;
 
     /// <summary>Of a name, and of a line that is quoted.</summary>
-    internal const int MaxTextLength = 100;
+    public const int MaxTextLength = 100;
 
     private readonly List<SheetTable> _tables;
     private readonly List<(string Name, int Line)> _addressColumns;

@@ -115,7 +115,7 @@ internal static class StreamRoutes
     private static async Task<IResult> CreateAsync(
         HttpRequest http,
         Caller? caller,
-        IOptions<AccessOptions> access,
+        AccessOptions access,
         StreamRequestReader reader,
         StreamStore streams,
         Orchestrator orchestrator,
@@ -124,7 +124,7 @@ internal static class StreamRoutes
         CancellationToken ct
     )
     {
-        if (access.Value.RefusesStreams(http, caller))
+        if (access.RefusesStreams(http, caller))
         {
             return Problems.Unauthorized.ToResult();
         }
@@ -177,13 +177,13 @@ internal static class StreamRoutes
     private static async Task<IResult> UpdateAsync(
         HttpRequest http,
         Caller? caller,
-        IOptions<AccessOptions> access,
+        AccessOptions access,
         StreamUpdates updates,
         Orchestrator orchestrator,
         CancellationToken ct
     )
     {
-        if (access.Value.RefusesStreams(http, caller))
+        if (access.RefusesStreams(http, caller))
         {
             return Problems.Unauthorized.ToResult();
         }
@@ -203,7 +203,7 @@ internal static class StreamRoutes
             request.StreamId,
             request.Status,
             request.Reason,
-            owner => access.Value.MayUseStream(caller, owner),
+            owner => access.MayUseStream(caller, owner),
             ct
         );
         switch (update.Outcome)
@@ -234,13 +234,13 @@ internal static class StreamRoutes
         string streamId,
         HttpContext http,
         Caller? caller,
-        IOptions<AccessOptions> access,
+        AccessOptions access,
         StreamStore streams,
         StreamBodies bodies,
         CancellationToken ct
     )
     {
-        if (access.Value.RefusesStreams(http.Request, caller))
+        if (access.RefusesStreams(http.Request, caller))
         {
             return Problems.Unauthorized.ToResult();
         }
@@ -248,7 +248,7 @@ internal static class StreamRoutes
         if (
             !StreamIds.IsValid(streamId)
             || await streams.FindAsync(streamId, ct) is not { } stream
-            || !access.Value.MayUseStream(caller, stream.OwnerId)
+            || !access.MayUseStream(caller, stream.OwnerId)
         )
         {
             return Unknown();
@@ -263,7 +263,7 @@ internal static class StreamRoutes
     private static async Task<IResult> ListAsync(
         HttpContext http,
         Caller? caller,
-        IOptions<AccessOptions> access,
+        AccessOptions access,
         StreamStore streams,
         StreamBodies bodies,
         AccountNames names,
@@ -275,7 +275,7 @@ internal static class StreamRoutes
             return NotAllowed(http);
         }
 
-        if (access.Value.RefusesStreams(http.Request, caller))
+        if (access.RefusesStreams(http.Request, caller))
         {
             return Problems.Unauthorized.ToResult();
         }

@@ -67,7 +67,7 @@ internal static class MembersBench
 
     /// <summary>
     /// Inserts, without triggers, 20 members for each group, and a granted playlist of 20 videos. One of them also has a grant of its own.
-    /// The videos of 100 other playlists are public.
+    /// The videos of 100 other playlists are public. Each account has progress in a video, and the member in half of its own.
     /// </summary>
     private static string Filling(Guid owner, Guid member, int groups) =>
         $$"""
@@ -96,5 +96,8 @@ internal static class MembersBench
             insert into playlist_entries (playlist_id, video_id) select course, id from lectures;
             insert into grants (id, group_id, playlist_id, role) select gen_random_uuid(), id, id, 'viewer' from groups;
             insert into grants (id, group_id, video_id, role) select gen_random_uuid(), id, id, 'viewer' from groups;
+            insert into viewer_progress (user_id, video_id, source_key, played, is_finished, stopped_at)
+            select case when watched then '{{member}}' else id end, id, '', '{[0,60000)}', n % 3 = 0, 60000
+            from lectures, cast(n % {{groups}} between 10 and 19 and n / {{groups}} < 10 as boolean) watched;
             """;
 }

@@ -60,6 +60,26 @@ begin
     end loop;
 end $function$;
 
+CREATE OR REPLACE FUNCTION public.finishes(played int4multirange, shown int4multirange)
+ RETURNS boolean
+ LANGUAGE sql
+ IMMUTABLE PARALLEL SAFE
+AS $function$
+    select ((select sum(upper(r) - lower(r)) from unnest(played * shown) r)
+        >= 0.9 * (select sum(upper(r) - lower(r)) from unnest(shown) r)) is true
+$function$;
+
+CREATE OR REPLACE FUNCTION public.finishes_served(video uuid, file text, played int4multirange)
+ RETURNS boolean
+ LANGUAGE sql
+ STABLE PARALLEL SAFE
+AS $function$
+    select exists (
+        select from videos v join video_versions p on p.video_id = v.id and p.version = v.version
+        where v.id = video and v.version > 1 and coalesce(p.source_key, '') = file and finishes(played, int4multirange(int4range(
+            (1000 * p.range_start)::int, (1000 * (p.range_start + coalesce((p.media ->> 'durationSeconds')::float8, 0)))::int))))
+$function$;
+
 CREATE OR REPLACE FUNCTION public.follow_video_usage()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -104,6 +124,23 @@ begin
     return old;
 end $function$;
 
+CREATE OR REPLACE FUNCTION public.forget_completions()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'public', 'pg_temp'
+AS $function$
+begin
+    if tg_table_name = 'grants' then
+        delete from completions c where playlist_id = old.playlist_id
+            and not exists (select from course_members m where m.playlist_id = c.playlist_id and m.user_id = c.user_id);
+    else
+        delete from completions c where user_id = old.user_id
+            and not exists (select from course_members m where m.playlist_id = c.playlist_id and m.user_id = c.user_id);
+    end if;
+    return null;
+end $function$;
+
 CREATE OR REPLACE FUNCTION public.forget_viewing()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -113,9 +150,13 @@ AS $function$
 declare
     deleted uuid := to_jsonb(old) ->> tg_argv[0];
 begin
-    delete from viewing_days where video_id = deleted
-        and exists (select from videos where id = deleted and state = 'DELETED')
-        and not exists (select from restorable_videos where video_id = deleted);
+    if exists (select from videos where id = deleted and state = 'DELETED')
+        and not exists (select from restorable_videos where video_id = deleted)
+    then
+        delete from viewing_days where video_id = deleted;
+        delete from viewer_progress where video_id = deleted;
+        delete from completions where video_id = deleted;
+    end if;
     return null;
 end $function$;
 
@@ -647,6 +688,25 @@ create table clock (
     at timestamp with time zone not null
 );
 
+create table completion_requests (
+    playlist_id uuid not null,
+    id uuid not null,
+    created_at timestamp with time zone not null default now(),
+    PRIMARY KEY (playlist_id)
+);
+
+create table completions (
+    playlist_id uuid not null,
+    user_id uuid not null,
+    video_id uuid not null,
+    source_key text not null,
+    played int4multirange not null,
+    is_finished boolean not null,
+    PRIMARY KEY (playlist_id, user_id, video_id)
+);
+CREATE INDEX completions_user ON completions USING btree (user_id);
+CREATE INDEX completions_video ON completions USING btree (video_id);
+
 create table dead_letters (
     id uuid not null,
     task_id uuid not null,
@@ -712,6 +772,7 @@ create table grants (
     CHECK (num_nonnulls(video_id, playlist_id, channel_id) = 1 AND num_nonnulls(user_id, group_id) = 1),
     CHECK (role = ANY (ARRAY['viewer'::text, 'editor'::text]))
 );
+CREATE CONSTRAINT TRIGGER forget_completions AFTER DELETE ON grants DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.playlist_id IS NOT NULL) EXECUTE FUNCTION forget_completions();
 CREATE INDEX grants_group ON grants USING btree (group_id);
 CREATE INDEX grants_user ON grants USING btree (user_id);
 CREATE UNIQUE INDEX grants_channel ON grants USING btree (channel_id, COALESCE(user_id, group_id));
@@ -731,6 +792,7 @@ create table group_members (
     PRIMARY KEY (group_id, user_id),
     CHECK (role = ANY (ARRAY['member'::text, 'manager'::text]))
 );
+CREATE CONSTRAINT TRIGGER forget_completions AFTER DELETE ON group_members DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION forget_completions();
 CREATE INDEX group_members_lapse ON group_members USING btree (lapses_at) WHERE lapses_at IS NOT NULL;
 CREATE INDEX group_members_user ON group_members USING btree (user_id, group_id);
 
@@ -1218,6 +1280,7 @@ create table playlist_entries (
     playlist_id uuid not null,
     video_id uuid not null,
     added_by uuid,
+    added_at timestamp with time zone default now(),
     PRIMARY KEY (playlist_id, video_id)
 );
 CREATE INDEX playlist_entries_added_by ON playlist_entries USING btree (added_by) WHERE added_by IS NOT NULL;
@@ -1336,8 +1399,13 @@ create table site (
     terms_url text,
     logo bytea,
     logo_version text generated always as ("left"(encode(sha256(logo), 'hex'::text), 16)) stored,
+    keeps_progress boolean not null default false,
+    registration text,
+    has_tested_mail boolean not null default false,
+    shows_checklist boolean not null default false,
     PRIMARY KEY (is_only),
-    CHECK (is_only)
+    CHECK (is_only),
+    CHECK (registration = ANY (ARRAY['open'::text, 'invite'::text, 'closed'::text]))
 );
 
 create table spoken_passages (
@@ -1609,6 +1677,7 @@ create table users (
     display_name text,
     verified_email text,
     language text,
+    keeps_progress boolean not null default true,
     PRIMARY KEY (id),
     CHECK (daily_quota >= 0),
     CHECK (role = ANY (ARRAY['viewer'::text, 'user'::text, 'admin'::text]))
@@ -1776,6 +1845,19 @@ CREATE TRIGGER note_missing_copy AFTER UPDATE OF edge, state, privacy ON videos 
 CREATE TRIGGER refuse_earlier_version BEFORE UPDATE OF version ON videos FOR EACH ROW WHEN (new.version < old.version) EXECUTE FUNCTION refuse_earlier_version();
 CREATE TRIGGER suspect_copies AFTER UPDATE OF state, version, privacy ON videos FOR EACH ROW WHEN (new.state <> 'READY'::text OR (new.privacy <> ALL (ARRAY['public'::text, 'unlisted'::text])) OR new.version IS DISTINCT FROM old.version) EXECUTE FUNCTION suspect_copies();
 CREATE TRIGGER totals AFTER INSERT OR DELETE OR UPDATE OF state, source_bytes ON videos FOR EACH ROW EXECUTE FUNCTION total_sources();
+
+create table viewer_progress (
+    user_id uuid not null,
+    video_id uuid not null,
+    source_key text not null,
+    played int4multirange not null,
+    is_finished boolean not null,
+    stopped_at integer not null,
+    playlist_id uuid,
+    updated_at timestamp with time zone not null default now(),
+    PRIMARY KEY (user_id, video_id)
+);
+CREATE INDEX viewer_progress_video ON viewer_progress USING btree (video_id);
 
 create table viewing_batches (
     process uuid not null,
@@ -1981,6 +2063,26 @@ create view applied_migrations as
             ELSE true
         END;
 
+create view course_members as
+ SELECT grants.playlist_id,
+    grants.user_id,
+    NULL::uuid AS group_id,
+    grants.role = 'viewer'::text AS is_learner,
+    NULL::text AS listed_name,
+    grants.email IS NULL AS hides_email
+   FROM grants
+  WHERE grants.playlist_id IS NOT NULL AND grants.user_id IS NOT NULL
+UNION ALL
+ SELECT g.playlist_id,
+    m.user_id,
+    m.group_id,
+    g.role = 'viewer'::text AND m.role = 'member'::text AND m.lapses_at IS NULL AS is_learner,
+    m.listed_name,
+    m.hides_email
+   FROM grants g
+     JOIN group_members m USING (group_id)
+  WHERE g.playlist_id IS NOT NULL;
+
 alter table account_links add FOREIGN KEY (created_by) REFERENCES users(id) ON DELETE CASCADE;
 alter table account_links add FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
 alter table api_keys add FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
@@ -1991,6 +2093,10 @@ alter table captions add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE 
 alter table channels add FOREIGN KEY (owner_id) REFERENCES users(id) ON DELETE CASCADE;
 alter table channels add FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE SET NULL;
 alter table chunk_uploads add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
+alter table completion_requests add FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE CASCADE;
+alter table completions add FOREIGN KEY (playlist_id) REFERENCES completion_requests(playlist_id) ON DELETE CASCADE;
+alter table completions add FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+alter table completions add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table dead_letters add FOREIGN KEY (task_id) REFERENCES tasks(id) ON DELETE CASCADE;
 alter table described_tracks add FOREIGN KEY (description_id) REFERENCES audio_descriptions(id) ON DELETE CASCADE;
 alter table described_tracks add FOREIGN KEY (video_id, version) REFERENCES video_versions(video_id, version) ON DELETE CASCADE;
@@ -2075,6 +2181,8 @@ alter table video_versions add FOREIGN KEY (video_id) REFERENCES videos(id) ON D
 alter table video_views add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table video_words add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table videos add FOREIGN KEY (owner_id) REFERENCES users(id);
+alter table viewer_progress add FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+alter table viewer_progress add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table viewing_days add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table webhook_attempts add FOREIGN KEY (delivery_id) REFERENCES webhook_deliveries(id) ON DELETE CASCADE;
 alter table webhook_deliveries add FOREIGN KEY (webhook_id) REFERENCES webhooks(id) ON DELETE CASCADE;

@@ -17,6 +17,20 @@ public sealed class AccessOptions
     /// <summary>Whether streams can be used without an account (Stream orchestration API). Default: only in Development.</summary>
     public bool? OpenStreams { get; set; }
 
+    /// <summary>
+    /// Gives a route the options that apply now. Any restriction of accounts closes both: otherwise strangers, viewers and suspended users
+    /// could publish by sending no credential.
+    /// </summary>
+    public static async ValueTask<AccessOptions> BindAsync(HttpContext context)
+    {
+        var configured = context.RequestServices.GetRequiredService<IOptions<AccessOptions>>().Value;
+        return
+            configured is { OpenUpload: true } or { OpenStreams: true }
+            && await context.RequestServices.GetRequiredService<RegistrationRule>().IsOpenToAllAsync(context.RequestAborted)
+            ? configured
+            : new();
+    }
+
     public bool RefusesUpload(HttpRequest request, Caller? caller) => Refuses(request, caller, OpenUpload);
 
     public bool RefusesStreams(HttpRequest request, Caller? caller) => Refuses(request, caller, OpenStreams);
@@ -42,12 +56,11 @@ public static class AccessServices
         services
             .AddOptions<AccessOptions>()
             .BindConfiguration(AccessOptions.Section)
-            .PostConfigure<IHostEnvironment, IOptions<AccountOptions>>(
-                (options, environment, accounts) =>
+            .PostConfigure<IHostEnvironment>(
+                (options, environment) =>
                 {
-                    // Otherwise strangers, viewers and suspended users could publish by sending no credential.
-                    options.OpenUpload = accounts.Value.IsOpenToAll && (options.OpenUpload ?? environment.IsDevelopment());
-                    options.OpenStreams = accounts.Value.IsOpenToAll && (options.OpenStreams ?? environment.IsDevelopment());
+                    options.OpenUpload ??= environment.IsDevelopment();
+                    options.OpenStreams ??= environment.IsDevelopment();
                 }
             );
         return services;

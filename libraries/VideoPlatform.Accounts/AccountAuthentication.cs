@@ -99,7 +99,7 @@ public static class AccountAuthenticationServices
     public static IServiceCollection AddAccountAuthentication(this IServiceCollection services)
     {
         services.AddValidatedOptions<AccountOptions>(AccountOptions.Section);
-        services.AddAccountStore().AddRequestActors().AddSingleton<Credentials>();
+        services.AddAccountStore().AddRequestActors().AddSingleton<Credentials>().AddSingleton<RegistrationRule>();
         services
             .AddAuthentication(AccountAuthentication.Name)
             .AddScheme<AuthenticationSchemeOptions, AccountAuthentication>(AccountAuthentication.Name, null);

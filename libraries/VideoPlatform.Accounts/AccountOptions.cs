@@ -11,6 +11,9 @@ public enum RegistrationMode
 
     /// <summary>Not even with an invitation.</summary>
     Closed,
+
+    /// <summary>Only in the configuration: an admin chooses on a page, and until then it is <see cref="Invite"/>.</summary>
+    Page,
 }
 
 public sealed class AccountOptions : IValidatableObject
@@ -45,8 +48,9 @@ public sealed class AccountOptions : IValidatableObject
     /// <summary>At least 8 characters. Required with <see cref="AdminEmail"/>.</summary>
     public string AdminPassword { get; set; } = "";
 
-    [EnumDataType(typeof(RegistrationMode), ErrorMessage = "Accounts:Registration must be open, invite or closed.")]
-    public RegistrationMode Registration { get; set; }
+    /// <summary>Null: an admin chooses on a page, and until then it is open. <see cref="RegistrationRule"/> says what applies.</summary>
+    [EnumDataType(typeof(RegistrationMode), ErrorMessage = "Accounts:Registration must be open, invite, closed or page.")]
+    public RegistrationMode? Registration { get; set; }
 
     /// <summary>The domains of new addresses, separated by commas. Empty: all, without verification.</summary>
     [RegularExpression(@" *[\w.-]+ *(, *[\w.-]+ *)*", ErrorMessage = "Accounts:EmailDomains must be like example.com,example.org.")]
@@ -63,8 +67,8 @@ public sealed class AccountOptions : IValidatableObject
 
     public string[] ListDomains() => EmailDomains.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
-    /// <summary>Whether any stranger can create an account.</summary>
-    public bool IsOpenToAll => Registration == RegistrationMode.Open && PasswordLogin && !HasDomains;
+    /// <summary>Whether any stranger can create an account while registration is open.</summary>
+    public bool AdmitsStrangers => PasswordLogin && !HasDomains;
 
     /// <summary>Derives a key for one purpose from each accepted secret. The first one is for new credentials.</summary>
     public byte[][] KeysFor(string purpose) => [.. _secrets.Select(secret => Credentials.Derive(secret, purpose))];

@@ -22,6 +22,8 @@ using VideoPlatform.Management.Monitoring;
 using VideoPlatform.Management.Offers;
 using VideoPlatform.Management.Playback;
 using VideoPlatform.Management.Playlists;
+using VideoPlatform.Management.Progress;
+using VideoPlatform.Management.Setup;
 using VideoPlatform.Management.Sharing;
 using VideoPlatform.Management.Sso;
 using VideoPlatform.Management.Usage;
@@ -41,8 +43,8 @@ public static class ManagementApi
         services.AddGroups().AddOffers();
         services.AddLti();
         services.AddEditing();
-        services.AddModeration().AddUsage().AddAudit().AddSite();
-        services.AddChapters().AddAuthors().AddLanguages().AddPlaylists().AddShareLinks().AddGrants();
+        services.AddModeration().AddUsage().AddAudit().AddSite().AddSetup();
+        services.AddSingleton<SharedVideos>().AddChapters().AddAuthors().AddLanguages().AddPlaylists().AddShareLinks().AddGrants();
         services.AddBodies(AccountJson.Default, VideoJson.Default, PlaybackBodyJson.Default, JobBodyJson.Default, WebhookBodyJson.Default);
         return services
             .AddAccounts()
@@ -55,6 +57,7 @@ public static class ManagementApi
             .AddDownloads()
             .AddAnalytics()
             .AddCourses()
+            .AddProgress()
             .AddWebhooks()
             .AddMonitoring();
     }
@@ -86,6 +89,7 @@ public static class ManagementApi
         routes.MapAuthors();
         routes.MapLanguages();
         routes.MapCourses();
+        routes.MapProgress();
         routes.MapJobs();
         routes.MapModeration();
         routes.MapUsage();
@@ -98,6 +102,7 @@ public static class ManagementApi
         routes.MapTestMail();
         routes.MapInvitationBatch();
         routes.MapSite();
+        routes.MapSetup();
         routes.MapAccountEvents();
     }
 }

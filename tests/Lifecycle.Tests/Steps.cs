@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Lifecycle.Contracts;
 using Lifecycle.Contracts.Jobs;
 using Lifecycle.Contracts.Storage;
@@ -40,6 +41,9 @@ internal static class Steps
     public static async Task FinishAsync(this TestStore store, ClaimedTask task, string media = "{}")
     {
         var outcomes = store.Get<TaskOutcomes>();
+
+        // Both need the same length, or a host's reindexing corrects it at any moment.
+        var seconds = JsonElement.Parse(media).TryGetProperty("durationSeconds", out var length) ? length.GetRawText() : "1";
         for (var next = task; ; next = await store.ClaimAsync())
         {
             Assert.Equal(task.JobId, next.JobId);
@@ -54,7 +58,7 @@ internal static class Steps
                         next.Job == JobKind.Ingest
                             ? await outcomes.CompleteFinalAsync(
                                 next,
-                                new("""{"version":1,"durationSeconds":1,"video":[],"audio":[]}""", "{}", media),
+                                new($$"""{"version":1,"durationSeconds":{{seconds}},"video":[],"audio":[]}""", "{}", media),
                                 Ct
                             )
                             : await outcomes.CompleteOutputAsync(next, """{"files":[],"durationSeconds":1,"width":2,"height":2}""", Ct)

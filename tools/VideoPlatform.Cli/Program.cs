@@ -20,6 +20,7 @@ RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or se
     CaptionCommands.All(),
     ShareCommands.All(),
     CourseCommands.All(),
+    ProgressCommands.All(),
     ChannelCommands.All(),
     GroupCommands.All(),
     JobCommands.All(),
@@ -27,6 +28,7 @@ RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or se
     LibraryCommands.Export(),
     MailCommand.Test(),
     SiteCommand.Define(),
+    SetupCommand.Define(),
 };
 
 // A title or a file name can begin with @.

@@ -93,11 +93,10 @@ public static class FormRoutes
         HttpContext context,
         Uploader? uploader,
         FormUpload form,
-        IOptions<AccessOptions> access,
+        AccessOptions access,
         CancellationToken ct
     ) =>
-        uploader is null
-        && (context.Request.Query.ContainsKey(UploadTokenAccess.Parameter) || access.Value.RefusesUpload(context.Request, null))
+        uploader is null && (context.Request.Query.ContainsKey(UploadTokenAccess.Parameter) || access.RefusesUpload(context.Request, null))
             ? Problems.Unauthorized.ToResult()
             : await form.ReceiveAsync(
                 context,
@@ -116,11 +115,11 @@ public static class FormRoutes
         Uploader? uploader,
         FormUpload form,
         UploadStore uploads,
-        IOptions<AccessOptions> access,
+        AccessOptions access,
         CancellationToken ct
     )
     {
-        if (access.Value.RefusesUpload(context.Request, uploader?.Caller))
+        if (access.RefusesUpload(context.Request, uploader?.Caller))
         {
             return Problems.Unauthorized.ToResult();
         }

@@ -12,6 +12,7 @@ revoke update on audit_log from upload_api;
 -- Live streams: knows who calls, not their passwords, and changes no account.
 grant select (id, email, role, api_key_version, tier, daily_quota, created_at, closed_at, disabled_at) on users to live_api;
 grant select on logins, user_grants to live_api;
+grant select (registration) on site to live_api;
 grant insert on audit_log to live_api, processing_worker;
 grant select on storage_quotas, account_usage, video_usage to live_api;
 grant select (video_id, kind, total_size) on upload_sessions to live_api;
@@ -63,7 +64,7 @@ revoke execute on all functions in schema public from public;
 grant execute on function refuse_older_release to public;
 grant execute on function hold_playlists, want_segment to streaming_api;
 -- By name, so that the grants of 1.0.0 leave these in place.
-grant execute on function mailbox_of, add_hundredths to upload_api;
+grant execute on function mailbox_of, add_hundredths, finishes, finishes_served to upload_api;
 grant execute on function is_unpublished, format_of to upload_api, live_api, processing_worker, streaming_api;
 grant execute on function use_feature to upload_api, live_api;
 

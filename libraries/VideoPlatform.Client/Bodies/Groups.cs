@@ -89,4 +89,8 @@ public sealed record OfferList(IReadOnlyList<OfferInfo> Offers, string? Next);
 /// <summary>What a link offers.</summary>
 /// <param name="Kind"><c>group</c>, <c>video</c>, <c>playlist</c> or <c>channel</c>.</param>
 /// <param name="CanJoin">Whether the link can create an account.</param>
-public sealed record Offered(string Kind, string Id, string Title, string Role, string Email, bool CanJoin);
+public sealed record Offered(string Kind, string Id, string Title, string Role, string Email, bool CanJoin)
+{
+    /// <summary>Whether a new account can give a name: the offer is a group's, and its class list has none.</summary>
+    public bool TakesName { get; init; }
+}

@@ -24,3 +24,17 @@ public sealed record SiteEdit(
     string? PrivacyUrl = null,
     string? TermsUrl = null
 );
+
+/// <param name="Registration">open, invite or closed.</param>
+/// <param name="IsRegistrationFixed">Whether the server's configuration sets it.</param>
+/// <param name="Done">The first steps that are done, of look, registration, mail, class and backup.</param>
+public sealed record SetupInfo(
+    string Registration,
+    bool IsRegistrationFixed,
+    bool KeepsProgress,
+    bool ShowsChecklist,
+    IReadOnlyList<string> Done
+);
+
+/// <summary>Null leaves a field as it is.</summary>
+public sealed record SetupEdit(string? Registration = null, bool? KeepsProgress = null, bool? ShowsChecklist = null);

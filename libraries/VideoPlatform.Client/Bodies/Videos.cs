@@ -41,6 +41,12 @@ public sealed record Video
     /// <summary>Of the last two years. Only in a list with <see cref="VideoCriteria.Views"/>, for owners, editors and admins.</summary>
     public long? Views { get; init; }
 
+    /// <summary>True if a grant or a share link opens it. In the same lists, for owners and admins.</summary>
+    public bool? IsShared { get; init; }
+
+    /// <summary>True if the caller is the owner of a video that was read as a viewer reads it.</summary>
+    public bool? Owned { get; init; }
+
     public IReadOnlyList<CaptionAddress> Captions { get; init; } = [];
 
     /// <summary>Timed texts that say what the video shows, for a player to speak.</summary>

@@ -126,6 +126,11 @@ public sealed partial class VideoPlatformClient
     public Task<SiteInfo> UpdateSiteAsync(SiteEdit edit, CancellationToken ct = default) =>
         SendAsync<SiteInfo>(new(Patch, "/api/v1/site", edit), ct);
 
+    public Task<SetupInfo> GetSetupAsync(CancellationToken ct = default) => SendAsync<SetupInfo>(new(Get, "/api/v1/site/setup"), ct);
+
+    public Task<SetupInfo> UpdateSetupAsync(SetupEdit edit, CancellationToken ct = default) =>
+        SendAsync<SetupInfo>(new(Patch, "/api/v1/site/setup", edit), ct);
+
     public Task PutSiteLogoAsync(byte[] image, CancellationToken ct = default) =>
         RunAsync(new(Put, "/api/v1/site/logo", new ByteArrayContent(image)), ct);
 

@@ -17,7 +17,7 @@ internal static class AccountRoutes
     {
         routes = routes.Tagged("Accounts", "Accounts, logins and API keys. Admins can manage all accounts.");
         var auth = routes.MapGroup("/api/v1/auth").RequireAuthorization().AllowViewers();
-        auth.MapGet("/options", ShowOptions)
+        auth.MapGet("/options", ShowOptionsAsync)
             .AllowAnonymous()
             .Describe("getSignInOptions", "Get the ways to register and to sign in")
             .Returns<SignInOptionsBody>(200, "What this platform offers.")
@@ -89,15 +89,17 @@ internal static class AccountRoutes
         routes.MapUsers();
     }
 
-    private static IResult ShowOptions(
+    private static async Task<IResult> ShowOptionsAsync(
         IOptions<AccountOptions> accounts,
+        RegistrationRule registration,
         IOptions<MailOptions> mail,
         IOptions<OidcOptions> oidc,
-        IOptions<VideoOptions> videos
+        IOptions<VideoOptions> videos,
+        CancellationToken ct
     ) =>
         PlainJson.Answer(
             new SignInOptionsBody(
-                accounts.Value.Registration.ToString().ToLowerInvariant(),
+                (await registration.GetAsync(ct)).ToString().ToLowerInvariant(),
                 accounts.Value.ListDomains(),
                 accounts.Value.PasswordLogin,
                 mail.Value.IsEnabled,
@@ -119,10 +121,11 @@ internal static class AccountRoutes
         RegistrationGuard guard,
         MailedLinks mailed,
         IOptions<AccountOptions> options,
+        RegistrationRule registration,
         CancellationToken ct
     )
     {
-        if (options.Value.Registration != RegistrationMode.Open)
+        if (await registration.GetAsync(ct) != RegistrationMode.Open)
         {
             return Problems.RegistrationClosed.ToResult();
         }

@@ -38,6 +38,7 @@ internal sealed partial class AdminAccount(
     UserRights rights,
     IPasswordHasher<User> hasher,
     IOptions<AccountOptions> options,
+    RegistrationRule registration,
     IHostEnvironment environment,
     TimeProvider time,
     ILogger<AdminAccount> logger
@@ -47,19 +48,11 @@ internal sealed partial class AdminAccount(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!options.Value.IsOpenToAll)
-        {
-            Log.Restricted(logger);
-        }
-        else if (!environment.IsDevelopment())
-        {
-            Log.Open(logger);
-        }
-
         while (!stoppingToken.IsCancellationRequested)
         {
             try
             {
+                var isOpen = await registration.IsOpenToAllAsync(stoppingToken);
                 if (
                     options.Value is { AdminEmail: { Length: > 0 } email, AdminPassword: { Length: > 0 } password }
                     && await rights.ClaimAdminAsync(email, hasher.HashPassword(null!, password), stoppingToken)
@@ -67,7 +60,7 @@ internal sealed partial class AdminAccount(
                 {
                     Log.Made(logger, email);
                 }
-                else if (!options.Value.IsOpenToAll && !await rights.HasAdminAsync(stoppingToken))
+                else if (!isOpen && !await rights.HasAdminAsync(stoppingToken))
                 {
                     Log.NoAdmin(logger);
                 }
@@ -75,6 +68,15 @@ internal sealed partial class AdminAccount(
                 if (await users.ListAsync("", onlyDuplicates: true, null, 1, stoppingToken) is [_])
                 {
                     Log.Duplicates(logger);
+                }
+
+                if (!isOpen)
+                {
+                    Log.Restricted(logger);
+                }
+                else if (!environment.IsDevelopment())
+                {
+                    Log.Open(logger);
                 }
 
                 return;

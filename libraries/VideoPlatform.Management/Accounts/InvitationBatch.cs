@@ -54,12 +54,13 @@ internal static class InvitationBatch
         LinkStore links,
         IOptions<AccountOptions> options,
         IOptions<MailOptions> mail,
+        RegistrationRule registration,
         CancellationToken ct
     )
     {
-        if (options.Value.Registration == RegistrationMode.Closed)
+        if (await registration.GetAsync(ct) == RegistrationMode.Closed)
         {
-            return Problems.RegistrationClosed.ToResult("Registration is closed. Set Accounts:Registration to invite.");
+            return Problems.RegistrationClosed.ToResult("Registration is closed, so invitations do not work.");
         }
 
         if (request.Emails is not { Count: > 0 and <= MaxEmails } emails)

@@ -73,12 +73,13 @@ internal static class InvitationRoutes
         LinkStore links,
         IOptions<AccountOptions> options,
         IOptions<MailOptions> mail,
+        RegistrationRule registration,
         CancellationToken ct
     )
     {
-        if (options.Value.Registration == RegistrationMode.Closed)
+        if (await registration.GetAsync(ct) == RegistrationMode.Closed)
         {
-            return Problems.RegistrationClosed.ToResult("Registration is closed. Set Accounts:Registration to invite.");
+            return Problems.RegistrationClosed.ToResult("Registration is closed, so invitations do not work.");
         }
 
         if (options.Value.Refuse(request.Email) is { } refusal)

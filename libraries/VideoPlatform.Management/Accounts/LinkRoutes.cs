@@ -55,8 +55,8 @@ internal static class LinkRoutes
     }
 
     /// <summary>Applies today's settings, which can be stricter than when the link was made.</summary>
-    public static ProblemResult? RefuseToJoin(AccountLink? link, AccountOptions options) =>
-        (link?.Kind, options.Registration) switch
+    public static ProblemResult? RefuseToJoin(AccountLink? link, AccountOptions options, RegistrationMode registration) =>
+        (link?.Kind, registration) switch
         {
             (LinkKind.Invitation, not RegistrationMode.Closed) or (LinkKind.Registration, RegistrationMode.Open) => options.RefuseStored(
                 link!.Email
@@ -79,6 +79,7 @@ internal static class LinkRoutes
         IPasswordHasher<User> hasher,
         LoginIssuer issuer,
         IOptions<AccountOptions> options,
+        RegistrationRule registration,
         CancellationToken ct
     )
     {
@@ -88,7 +89,7 @@ internal static class LinkRoutes
         }
 
         var link = await links.FindAsync(request.Token, ct);
-        return RefuseToJoin(link, options.Value)
+        return RefuseToJoin(link, options.Value, await registration.GetAsync(ct))
             ?? rules.Refuse(request.Password, link!.Email)
             ?? await issuer.BeginAsync(await redemption.JoinAsync(link!, hasher.HashPassword(null!, request.Password!), ct), http, ct);
     }

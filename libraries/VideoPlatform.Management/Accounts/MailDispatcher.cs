@@ -44,7 +44,8 @@ internal static class MailServices
             )
             .Validate<IOptions<AccountOptions>>(
                 (mail, accounts) =>
-                    mail.IsEnabled || accounts.Value is not { HasDomains: true, PasswordLogin: true, Registration: RegistrationMode.Open },
+                    mail.IsEnabled
+                    || accounts.Value is not { HasDomains: true, PasswordLogin: true, Registration: null or RegistrationMode.Open },
                 "Open registration with Accounts:EmailDomains needs Mail:Host, to verify addresses."
             );
         return services.AddSingleton<MailOutbox>().AddSingleton<MailTokens>().AddSingleton<MailSender>().AddHostedService<MailDispatcher>();

@@ -50,6 +50,11 @@ internal static class TestMailRoute
         var error = mail.Value.IsEnabled
             ? (await sender.SendAsync(to, (language.Say("Test mail"), text), _within, ct))?.Reason
             : "No mail server is configured. Set Mail:Host.";
+        if (error is null)
+        {
+            await site.NoteTestMailAsync(ct);
+        }
+
         return PlainJson.Answer(new TestMailBody(error is null, error), AccountJson.Default.TestMailBody);
     }
 }

@@ -1,10 +1,7 @@
-using System.Text;
-using System.Text.RegularExpressions;
-
 namespace VideoPlatform.Management.Analytics;
 
-/// <summary>Writes viewing figures as CSV (RFC 4180), with the byte order mark by which Excel recognizes UTF-8.</summary>
-internal static partial class AnalyticsCsv
+/// <summary>Writes viewing figures as CSV.</summary>
+internal static class AnalyticsCsv
 {
     private const string FigureNames = "views,embedded_views,watch_seconds,average_startup_ms,rebuffers,rebuffer_seconds";
 
@@ -25,12 +22,7 @@ internal static partial class AnalyticsCsv
     private static string CellsOf(ViewingFigures sum) =>
         $"{sum.Views},{sum.EmbeddedViews},{sum.WatchSeconds},{sum.AverageStartupMs},{sum.Rebuffers},{sum.RebufferSeconds}";
 
-    private static string Row(string cells, string title) => $"{cells},\"{FormulaStart().Replace(title, "'").Replace("\"", "\"\"")}\"\r\n";
+    private static string Row(string cells, string title) => $"{cells},{Csv.Text(title)}";
 
-    private static byte[] Write(string head, IEnumerable<string> rows) =>
-        Encoding.UTF8.GetBytes($"\uFEFF{head},title\r\n{string.Concat(rows)}");
-
-    /// <summary>Where a spreadsheet would begin a formula. In many locales it splits cells at semicolons, despite the quotes.</summary>
-    [GeneratedRegex("""(?<=^|[;\t\r\n])(?=[\s"\p{Cf}]*[-=+@\uff0d\uff1d\uff0b\uff20])""", RegexOptions.None, 1000)]
-    private static partial Regex FormulaStart();
+    private static byte[] Write(string head, IEnumerable<string> rows) => Csv.Write(rows.Prepend($"{head},title"));
 }

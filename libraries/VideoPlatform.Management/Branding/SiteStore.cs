@@ -51,6 +51,8 @@ public sealed class SiteStore(LifecycleDatabase database)
         await transaction.CommitAsync(ct);
     }
 
+    public Task NoteTestMailAsync(CancellationToken ct) => database.Source.ExecuteAsync("update site set has_tested_mail = true", [], ct);
+
     public Task<SiteLogo?> FindLogoAsync(CancellationToken ct) =>
         database.Source.FirstAsync(
             "select logo, logo_version from site where logo is not null",

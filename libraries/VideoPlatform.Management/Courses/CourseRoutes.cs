@@ -6,7 +6,26 @@ namespace VideoPlatform.Management.Courses;
 /// <param name="Url">The page on which it is watched.</param>
 /// <param name="Author">Absent unless the owner has a display name.</param>
 /// <param name="Role">viewer or editor, if a grant gives the caller access.</param>
-public sealed record CourseBody(string Id, string Kind, string Title, string Url, Author? Author, string? Role);
+public sealed record CourseBody(string Id, string Kind, string Title, string Url, Author? Author, string? Role)
+{
+    /// <summary>The number of its videos that are ready, and that the caller can watch through it.</summary>
+    public int Lessons { get; init; }
+
+    /// <summary>Of these, the other accounts' that were added in the last 7 days, and that the caller has not begun.</summary>
+    public int NewLessons { get; init; }
+
+    /// <summary>Of these, the ones that the caller has finished.</summary>
+    public int Finished { get; init; }
+
+    /// <summary>The address of a picture: the poster of a playlist's first video, or of a channel's last recording.</summary>
+    public string? Cover { get; init; }
+
+    /// <summary>Whether the caller is its owner or an editor.</summary>
+    public bool Editable { get; init; }
+
+    /// <summary>Whether a channel is on air.</summary>
+    public bool IsLive { get; init; }
+}
 
 /// <param name="Courses">A page of playlists, newest first. The first page also has the newest 100 granted channels.</param>
 /// <param name="Next">The value of `after` for the next page; absent on the last page.</param>
@@ -26,6 +45,7 @@ internal static class CourseRoutes
         services
             .AddSingleton<CourseLists>()
             .AddSingleton<CourseIndex>()
+            .AddSingleton<CourseSummaries>()
             .AddBodies(CourseJson.Default)
             .AddPeriodicService<CourseIndex>("index of course titles", TimeSpan.FromMinutes(1), (index, ct) => index.FillAsync(ct));
 
@@ -43,6 +63,7 @@ internal static class CourseRoutes
             .WithExample(
                 $$"""
                 {"courses":[{"id":"{{Example.Entry}}","kind":"playlist","title":"Biology 101","role":"viewer",
+                             "lessons":12,"new_lessons":1,"finished":4,"editable":false,"is_live":false,
                              "url":"http://localhost:8080/playlists/{{Example.Entry}}"}]}
                 """
             );
@@ -55,6 +76,7 @@ internal static class CourseRoutes
         Caller? caller,
         HttpRequest request,
         CourseLists courses,
+        CourseSummaries summaries,
         AuthorStore authors,
         CancellationToken ct
     )
@@ -79,19 +101,24 @@ internal static class CourseRoutes
         );
         var (shown, next) = page.Cut(playlists, playlist => Guid.Parse(playlist.Id));
         var authorOf = await authors.FindAllAsync(shown.Concat(channels).Select(course => (Guid?)course.OwnerId), ct);
+        var summaryOf = await summaries.ReadAsync(Caller.PrincipalOf(caller), shown, channels, request, ct);
         request.HttpContext.Response.Headers.CacheControl = "private, no-store";
         CoursesBody body = new([.. BodiesOf(channels, "channel", "live"), .. BodiesOf(shown, "playlist", "playlists")], next);
         return PlainJson.Answer(body, CourseJson.Default.CoursesBody);
 
         IEnumerable<CourseBody> BodiesOf(IEnumerable<ListedCourse> listed, string kind, string path) =>
-            listed.Select(course => new CourseBody(
-                course.Id,
-                kind,
-                course.Title,
-                $"{VideoAddresses.OriginOf(request)}/{path}/{course.Id}",
-                authorOf(course.OwnerId),
-                course.Role?.Name()
-            ));
+            from course in listed
+            let summary = summaryOf(course.Id)
+            let url = $"{VideoAddresses.OriginOf(request)}/{path}/{course.Id}"
+            select new CourseBody(course.Id, kind, course.Title, url, authorOf(course.OwnerId), course.Role?.Name())
+            {
+                Lessons = summary.Lessons,
+                NewLessons = summary.NewLessons,
+                Finished = summary.Finished,
+                Cover = summary.Cover,
+                Editable = course.Role == GrantRole.Editor || course.OwnerId == caller?.UserId,
+                IsLive = summary.IsLive,
+            };
     }
 
     private static CourseScope? ScopeOf(string? name) =>

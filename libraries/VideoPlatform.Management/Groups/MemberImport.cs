@@ -10,7 +10,7 @@ internal sealed class MemberImport(
     OfferLinks links,
     RateBuckets buckets,
     RateLimitMetrics metrics,
-    IOptions<AccountOptions> accounts
+    RegistrationRule registration
 )
 {
     private const string Ready = "ready";
@@ -22,11 +22,11 @@ internal sealed class MemberImport(
 
     /// <summary>Looks at no account, so a preview reveals nothing and costs no guesses.</summary>
     public async Task<IResult> PreviewAsync(MemberListRequest request, CancellationToken ct) =>
-        Refuse(request) ?? PlainJson.Answer(await ReadAsync(request, ct), GroupJson.Default.MemberPreviewBody);
+        await RefuseAsync(request, ct) ?? PlainJson.Answer(await ReadAsync(request, ct), GroupJson.Default.MemberPreviewBody);
 
     public async Task<IResult> AddAsync(GroupEditor editor, MemberListRequest request, CancellationToken ct)
     {
-        if (Refuse(request) is { } refusal)
+        if (await RefuseAsync(request, ct) is { } refusal)
         {
             return refusal;
         }
@@ -85,7 +85,7 @@ internal sealed class MemberImport(
         }
     }
 
-    private ProblemResult? Refuse(MemberListRequest request) =>
+    private async Task<ProblemResult?> RefuseAsync(MemberListRequest request, CancellationToken ct) =>
         request switch
         {
             _ when request.Http.HasJsonContentType()
@@ -93,7 +93,7 @@ internal sealed class MemberImport(
                 Problems.UnsupportedMediaType.ToResult("Send the addresses or the file as the body, as text/plain or text/csv."),
             { MemberRole: null } => GroupAccess.NoRole,
             { AccountRole: not (null or "viewer" or "user") } => Problems.InvalidField.ToResult("account_role must be viewer or user."),
-            { AccountRole: "user" } when accounts.Value.Registration != RegistrationMode.Open => Problems.RegistrationClosed.ToResult(
+            { AccountRole: "user" } when await registration.GetAsync(ct) != RegistrationMode.Open => Problems.RegistrationClosed.ToResult(
                 "Registration is restricted, so new accounts can only watch. An admin can change their role later."
             ),
             _ => null,

@@ -1,6 +1,7 @@
 using Lifecycle.Store.Live;
 using Lifecycle.Store.Playback;
 using VideoPlatform.Management.Playlists;
+using VideoPlatform.Management.Progress;
 using VideoPlatform.Management.Sharing;
 using VideoPlatform.Management.Videos;
 

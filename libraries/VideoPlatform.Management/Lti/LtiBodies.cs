@@ -1,4 +1,5 @@
 using VideoPlatform.Management.Lti.Protocol;
+using VideoPlatform.Management.Progress;
 using VideoPlatform.Management.Requests;
 using VideoPlatform.Management.Sharing;
 
@@ -61,15 +62,7 @@ public sealed record LtiSessionBody(string State, bool CanShare, bool IsConnecte
 /// <param name="Duration">The video's length in the player.</param>
 /// <param name="Age">The seconds since the player has loaded it, by default 0. With the length, it tells which version was played.</param>
 /// <param name="Parts">Instead of those, 100 digits: 1 for each hundredth of the current version that was played, otherwise 0.</param>
-public sealed record LtiProgressRequest(
-    string? VideoId,
-    IReadOnlyList<LtiPlayedRange>? Played,
-    double? Duration,
-    double? Age,
-    string? Parts
-);
-
-public sealed record LtiPlayedRange(double Start, double End);
+public sealed record LtiProgressRequest(string? VideoId, IReadOnlyList<PlayedRange>? Played, double? Duration, double? Age, string? Parts);
 
 /// <param name="IsOverridden">Whether the gradebook has another grade, which stays.</param>
 public sealed record LtiProgressBody(int Percent, bool IsOverridden);

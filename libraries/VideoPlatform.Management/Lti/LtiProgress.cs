@@ -1,4 +1,4 @@
-using Lifecycle.Contracts.Media;
+using VideoPlatform.Management.Progress;
 
 namespace VideoPlatform.Management.Lti;
 
@@ -17,33 +17,6 @@ internal sealed class LtiProgress(LifecycleDatabase database)
         database.Source.ScalarAsync<bool>(
             $"select exists (select {OfColumn})",
             [session.IdentityId, session.GroupId, session.LineItem],
-            ct
-        );
-
-    /// <summary>
-    /// Finds the version that a player has loaded, and continues with after an edit. Its length settles which, because a cache can serve
-    /// the former one for some seconds.
-    /// </summary>
-    /// <param name="age">The seconds since it has loaded the video.</param>
-    /// <returns>Null if that version is no longer kept.</returns>
-    public Task<ShownFile?> FindPlayedAsync(Guid videoId, double duration, double age, CancellationToken ct) =>
-        database.Source.FirstAsync(
-            """
-            select coalesce(p.source_key, ''), p.range_start, p.range_end, seconds
-            from video_versions p, coalesce(nullif((p.media ->> 'durationSeconds')::float8, 0), 1) seconds
-            where p.video_id = $1 and p.created_at <= now() - $3
-                and coalesce(p.replaced_at, now()) > now() - $3 - interval '1 minute'
-                and (abs(seconds - $2) < 1 or p.version = 1
-                    or (abs(seconds - $2) < seconds / 10 and p.created_at < now() - $3 - interval '1 minute'))
-            order by abs(seconds - $2) < 1 desc, p.version desc limit 1
-            """,
-            [videoId, duration, TimeSpan.FromSeconds(age)],
-            row => new ShownFile(
-                videoId,
-                row.GetString(0),
-                new SourceRange(row.GetDouble(1), row.GetNullable<double?>(2)),
-                row.GetDouble(3)
-            ),
             ct
         );
 

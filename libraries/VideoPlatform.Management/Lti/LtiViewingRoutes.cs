@@ -1,10 +1,11 @@
+using VideoPlatform.Management.Progress;
+
 namespace VideoPlatform.Management.Lti;
 
 /// <summary>What a launch opens, and what a learner has watched of it.</summary>
 internal static class LtiViewingRoutes
 {
     private const int Parts = 100;
-    private const int MaxRanges = 1000;
 
     public static void MapLtiViewing(this IEndpointRouteBuilder routes)
     {
@@ -80,6 +81,7 @@ internal static class LtiViewingRoutes
         LtiLinks links,
         LinkedContent contents,
         LtiProgress progress,
+        PlayedVersions versions,
         CancellationToken ct
     )
     {
@@ -103,7 +105,7 @@ internal static class LtiViewingRoutes
         (ShownFile, string)? played = body switch
         {
             { Played: [_, ..] ranges, Duration: { } duration }
-                when await progress.FindPlayedAsync(id, duration, body.Age ?? 0, ct) is { } version => (
+                when await versions.FindAsync(id, duration, body.Age ?? 0, ct) is { } version => (
                 version,
                 version.TimesOf(ranges, duration)
             ),
@@ -122,8 +124,6 @@ internal static class LtiViewingRoutes
             { Played: null, Parts: { Length: Parts } parts } when !parts.AsSpan().ContainsAnyExcept('0', '1') => null,
             { Played: null } => $"played is required, or else parts: {Parts} digits, each 0 or 1.",
             { Played: [] } => null,
-            { Played: { Count: <= MaxRanges } ranges, Duration: > 0 and < int.MaxValue, Age: null or (>= 0 and < int.MaxValue) }
-                when ranges.All(range => range is { Start: >= 0 } && range.Start <= range.End) => null,
-            _ => $"played must be up to {MaxRanges} ranges with 0 <= start <= end, and needs a duration. age cannot be negative.",
+            _ => PlayedRange.RuleBrokenBy(body.Played, body.Duration, body.Age),
         };
 }

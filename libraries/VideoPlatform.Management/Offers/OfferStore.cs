@@ -108,15 +108,31 @@ public sealed class OfferStore(LifecycleDatabase database)
     }
 
     /// <summary>Creates an account and accepts the offer with it. Never changes an existing account.</summary>
-    public async Task<AccountAdmission> JoinAsync(OfferProof proof, string email, string passwordHash, Role role, CancellationToken ct)
+    /// <param name="name">The new member's name in the offer's group, unless a class list has given one.</param>
+    internal async Task<AccountAdmission> JoinAsync(HeldOffer held, string passwordHash, Role role, string? name, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
-        if (await UserStore.InsertAsync(transaction, email, passwordHash, role, "offer", ct) is not { } user)
+        if (await UserStore.InsertAsync(transaction, held.Offer.Email, passwordHash, role, "offer", ct) is not { } user)
         {
             return new(null, AdmissionRefusal.EmailTaken);
         }
 
-        return await CommitAsync(transaction, user, proof, ct) ? new(user) : new(null, AdmissionRefusal.UnknownLink);
+        if (!await OfferedRights.TakeAsync(transaction, user, held.Proof, ct))
+        {
+            return new(null, AdmissionRefusal.UnknownLink);
+        }
+
+        if (name is not null)
+        {
+            await transaction.Connection.ExecuteAsync(
+                "update group_members set listed_name = $3 where group_id = $1 and user_id = $2 and listed_name is null",
+                [held.Offer.Target.Id, user.Id, name],
+                ct
+            );
+        }
+
+        await transaction.CommitAsync(ct);
+        return new(user);
     }
 
     public Task DeleteExpiredAsync(CancellationToken ct) =>

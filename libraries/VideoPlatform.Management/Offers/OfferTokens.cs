@@ -10,12 +10,15 @@ internal sealed record HeldOffer(Offer Offer, bool WasMailed)
 {
     public OfferProof Proof => new(Offer.Id, WasMailed);
 
+    /// <summary>Whether a new account can give the name that its group's managers see.</summary>
+    public bool TakesName => Offer is { Target.IsGroup: true, ListedName: null };
+
     /// <summary>
     /// Returns the role of the account that the link can create, or null if it creates none. Where invitations are needed, only admins and
     /// groups' managers can bring people in, and only as viewers.
     /// </summary>
-    public Role? JoinsAs(AccountOptions options) =>
-        options.Registration switch
+    public Role? JoinsAs(AccountOptions options, RegistrationMode registration) =>
+        registration switch
         {
             _ when options.RefuseStored(Offer.Email) is not null => null,
             RegistrationMode.Open when WasMailed || !options.HasDomains => Offer.JoinsAsViewer ? Role.Viewer : Role.User,

@@ -13,7 +13,8 @@ internal sealed class SsoAdmission(
     OfferStore offers,
     ClaimedGroups groups,
     IOptions<OidcOptions> oidc,
-    IOptions<AccountOptions> accounts
+    IOptions<AccountOptions> accounts,
+    RegistrationRule rule
 )
 {
     /// <param name="role">The role that the claims give.</param>
@@ -28,15 +29,16 @@ internal sealed class SsoAdmission(
     {
         var email = claims.EmailBy(oidc.Value);
         var offer = await tokens.FindAsync(token, ct);
-        var refusal = RefuseUninvited(email, IsVerified(claims), role, accounts.Value);
+        var registration = await rule.GetAsync(ct);
+        var refusal = RefuseUninvited(email, IsVerified(claims), role, accounts.Value, registration);
         AccountLink? invitation = null;
         if (token is not null && offer is null)
         {
             invitation = await links.FindAsync(token, ct);
-            (email, refusal) = (invitation?.Email, LinkRoutes.RefuseToJoin(invitation, accounts.Value));
+            (email, refusal) = (invitation?.Email, LinkRoutes.RefuseToJoin(invitation, accounts.Value, registration));
             role = IdentityClaims.MapsRoles(oidc.Value) ? role : invitation?.Role;
         }
-        else if (refusal is not null && offer?.JoinsAs(accounts.Value) is { } offered)
+        else if (refusal is not null && offer?.JoinsAs(accounts.Value, registration) is { } offered)
         {
             (email, refusal) = (offer.Offer.Email, null);
             role = IdentityClaims.MapsRoles(oidc.Value) ? role : offered;
@@ -80,8 +82,14 @@ internal sealed class SsoAdmission(
     }
 
     /// <summary>A provider can be open to the world, so it bypasses restricted registration only for those whom a role admits.</summary>
-    private static ProblemResult? RefuseUninvited(string? email, bool isVerified, Role? role, AccountOptions options) =>
-        role is null && options.Registration != RegistrationMode.Open ? Problems.RegistrationClosed.ToResult()
+    private static ProblemResult? RefuseUninvited(
+        string? email,
+        bool isVerified,
+        Role? role,
+        AccountOptions options,
+        RegistrationMode registration
+    ) =>
+        role is null && registration != RegistrationMode.Open ? Problems.RegistrationClosed.ToResult()
         : !EmailAddress.IsValid(email) ? Problems.Forbidden.ToResult("The identity provider has sent no email address.")
         : options.HasDomains && !isVerified
             ? Problems.RegistrationClosed.ToResult("The identity provider has not verified your email address.")

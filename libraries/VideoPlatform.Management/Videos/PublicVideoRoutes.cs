@@ -53,6 +53,9 @@ public sealed record PublicVideoBody(
     /// <summary>viewer or editor, if it is shared with the caller. Absent for the owner and for admins.</summary>
     public string? Role { get; init; }
 
+    /// <summary>True if the caller is its owner. Otherwise absent, and in lists.</summary>
+    public bool? Owned { get; init; }
+
     internal static PublicVideoBody Of(VideoBody video) =>
         new(
             video.Id,
@@ -197,12 +200,13 @@ internal static class PublicVideoRoutes
             return Problems.UnknownVideo.ToResult();
         }
 
-        if (query.Length > 0 || role is not null)
+        var isOwn = caller is not null && caller.UserId == video.OwnerId;
+        if (query.Length > 0 || role is not null || isOwn)
         {
             request.HttpContext.Response.Headers.CacheControl = "private, no-store";
         }
 
-        var body = PublicVideoBody.Of(VideoBody.Of(video, request, query)) with { Role = role };
+        var body = PublicVideoBody.Of(VideoBody.Of(video, request, query)) with { Role = role, Owned = isOwn ? true : null };
         var (chapters, _, shift) = await reader.ReadAsync(video, body.Duration, ct);
         body = body with { Author = await authors.FindAsync(video.OwnerId, ct), Chapters = chapters, DescriptionShift = shift };
         return PlainJson.Answer(body, VideoJson.Default.PublicVideoBody);

@@ -98,6 +98,9 @@ public sealed record VideoBody(
     /// <summary>Of the last two years. Only in a list with `views=true`.</summary>
     public long? Views { get; init; }
 
+    /// <summary>True if a grant or a share link opens it, also through a playlist or channel. Only in a list with `views=true`.</summary>
+    public bool? IsShared { get; init; }
+
     /// <summary>Only in the scopes `shared` and `findable`, if the owner has a display name.</summary>
     public Author? Author { get; init; }
 

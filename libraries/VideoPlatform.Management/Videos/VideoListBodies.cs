@@ -12,7 +12,8 @@ internal sealed record VideoListBodies(
     ListTokens Tokens,
     AccountNames Names,
     AuthorStore Authors,
-    ViewingStore Viewing
+    ViewingStore Viewing,
+    SharedVideos Shared
 )
 {
     public async Task<VideosBody> OfAsync(ScopedVideos page, SearchQuery? search, bool hasViews, CancellationToken ct)
@@ -24,6 +25,7 @@ internal sealed record VideoListBodies(
         var momentsOf = await MomentBody.FindAsync(Spoken, shown, search, Request, ct);
         var queries = await Tokens.SignAsync(principal, shown, page.Roles, ct);
         var views = hasViews ? await Viewing.ViewsAsync([.. shown.Select(video => video.Id)], ct) : null;
+        var shared = hasViews ? await Shared.AmongAsync([.. shown.Select(video => video.Id)], ct) : [];
         return new([.. shown.Select(BodyOf)], page.Next) { Total = page.Total };
 
         VideoBody BodyOf(VideoDetails video)
@@ -37,6 +39,7 @@ internal sealed record VideoListBodies(
                 Owner = ownerOf(video.OwnerId),
                 Author = authorOf(video.OwnerId),
                 Views = viewer.May(AccessAction.Edit, video.Resource) ? views?.GetValueOrDefault(video.Id) : null,
+                IsShared = viewer.May(AccessAction.Manage, video.Resource) && shared.Contains(video.Id) ? true : null,
                 Moments = momentsOf(video.Id),
                 Highlight = search is null ? null : Highlighting.Of(video, search),
             };

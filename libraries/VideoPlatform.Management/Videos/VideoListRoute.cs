@@ -40,7 +40,7 @@ internal static class VideoListRoute
             .Query("through", "With `scope=shared`: only videos with a grant of their own, or only the others.", ["video", "course"])
             .Query("playlist_id", "Only videos in this playlist.")
             .Query("video_ids", "Only these videos: up to 100 ids, separated by commas.")
-            .Query<bool>("views", "Adds `views` to the videos that the account can edit.")
+            .Query<bool>("views", "Adds `views` to the videos that the account can edit, and `is_shared` to its own.")
             .Query(
                 "status",
                 "Only videos with this status. `deleted` lists those that can be restored, `taken_down` those that an admin removed. "

@@ -18,7 +18,7 @@ public sealed class DeployScriptTests
     [InlineData("", "echo AWS_PROFILE=p >> settings.env; ./backup . | grep -o -e '--env AWS_PROFILE'", "--env AWS_PROFILE")]
     [InlineData($"{Postgres}\nPOSTGRES_SERVER=Host=db;Password=p", "./compose up |& grep -o 'takes two lines'", "takes two lines")]
     [InlineData("WEB_SECRET=s", ". ./common.sh; add_missing_settings; value REGISTRATION", "open")]
-    [InlineData("", ". ./common.sh; add_missing_settings; value REGISTRATION", "invite")]
+    [InlineData("", ". ./common.sh; add_missing_settings; value REGISTRATION", "page")]
     public async Task The_scripts_follow_the_env_file(string variables, string command, string expected)
     {
         var folder = Directory.CreateTempSubdirectory("deploy scripts-");

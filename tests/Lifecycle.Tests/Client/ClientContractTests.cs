@@ -83,6 +83,7 @@ public sealed class ClientContractTests
             new Dictionary<string, bool>(),
             new[] { text },
             new Guid[1],
+            new PlayedSpan[] { new(0, 1) },
             new ChapterInfo[] { new(0, text) },
             new LiveEndpoint[] { new(text, BackupUrl: text) },
         ];

@@ -1,3 +1,5 @@
+using System.Text.Json;
+using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Database;
 using Lifecycle.Tests.Access;
 using VideoPlatform.Data;
@@ -26,6 +28,41 @@ public sealed class OfferTests(SharedStore shared) : IClassFixture<SharedStore>
 
         Assert.Equal(["200", Unknown, Unknown, Unknown], uses.Select(use => use.Outcome).Order());
         Assert.True(await group.MemberAsync(pupil) is { EmailVerified: false, Role: "member" });
+    }
+
+    [Theory]
+    [InlineData(null, "Ada Quirin")]
+    [InlineData("Quirin, Ada", "Quirin, Ada")]
+    public async Task A_new_member_gives_a_name_that_is_not_public_unless_the_class_list_has_one(string? listed, string expected)
+    {
+        var group = await TestGroup.CreateAsync(await shared.HostAsync());
+        var email = NewEmail();
+        var token = TokenOf(await group.OfferAsync(email));
+        if (listed is not null)
+        {
+            await shared.Store.ExecuteAsync("update offers set listed_name = $2 where email = $1", email, listed);
+        }
+
+        var offered = await group.Host.Http.ExpectAsync("POST auth/offer", new { token }, "200");
+        var login = await JoinAsync(group, token, " Ada Quirin ", "200");
+
+        var member = await group.MemberAsync(Person.Of(group.Host, login));
+        Assert.Equal(listed is null, offered.GetProperty("takes_name").GetBoolean());
+        Assert.Equal(expected, member!.ListedName);
+        Assert.Null(member.DisplayName);
+    }
+
+    [Fact]
+    public async Task A_name_that_is_too_long_or_has_a_control_character_is_refused_and_the_link_still_works()
+    {
+        var group = await TestGroup.CreateAsync(await shared.HostAsync());
+        var token = TokenOf(await group.OfferAsync(NewEmail()));
+        await JoinAsync(group, token, new string('a', AddressList.MaxTextLength + 1), "400 invalid-field");
+        await JoinAsync(group, token, "Ada\nQuirin", "400 invalid-field");
+
+        var login = await JoinAsync(group, token, "", "200");
+
+        Assert.True(await group.MemberAsync(Person.Of(group.Host, login)) is { ListedName: null });
     }
 
     [Fact]
@@ -169,4 +206,16 @@ public sealed class OfferTests(SharedStore shared) : IClassFixture<SharedStore>
         var token = claimed.Token;
         return $"#{token}";
     }
+
+    private static Task<JsonElement> JoinAsync(TestGroup group, string token, string name, string expected) =>
+        group.Host.Http.ExpectAsync(
+            "POST auth/offer/join",
+            new
+            {
+                token,
+                ApiHost.Password,
+                name,
+            },
+            expected
+        );
 }

@@ -4,7 +4,7 @@ namespace VideoPlatform.Cli.Commands;
 
 internal static class CourseCommands
 {
-    public static Command All() => new("courses", "List your courses, and see how they are watched") { List(), Views() };
+    public static Command All() => new("courses", "List your courses, and see how they are watched") { List(), Views(), Completion() };
 
     private static Command List()
     {
@@ -16,6 +16,25 @@ internal static class CourseCommands
                 course => [course.Id, course.Kind, course.Role ?? "owner", course.Title]
             )
         );
+    }
+
+    private static Command Completion()
+    {
+        Argument<Guid> playlist = new("playlist") { Description = "The playlist's id" };
+        return new("completion", "Ask who finishes which video of a playlist")
+        {
+            CommandCall.Define("ask", "Record it from now on. Viewers get a notice before they play", [playlist], (call, ct) =>
+                call.Client.AskForCompletionAsync(call.Get(playlist), ct)
+            ),
+            CommandCall.Define("show", "Print who has finished which video, as CSV", [playlist], async (call, ct) =>
+            {
+                await using var output = Console.OpenStandardOutput();
+                await call.Client.DownloadCompletionAsync(call.Get(playlist), output, ct);
+            }),
+            CommandCall.Define("stop", "Stop asking, and delete what was recorded", [playlist], (call, ct) =>
+                call.Client.StopCompletionAsync(call.Get(playlist), ct)
+            ),
+        };
     }
 
     private static Command Views()

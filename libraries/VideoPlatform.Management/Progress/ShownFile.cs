@@ -1,13 +1,18 @@
 using Lifecycle.Contracts.Media;
 using VideoPlatform.Management.Videos;
 
-namespace VideoPlatform.Management.Lti;
+namespace VideoPlatform.Management.Progress;
 
 /// <summary>The part of a file that a version shows. It converts what a player has played to the file's times.</summary>
 /// <param name="File">Its key, or empty for the first upload.</param>
 /// <param name="Seconds">The version's length, or 0 while that is unknown.</param>
 internal sealed record ShownFile(Guid VideoId, string File, SourceRange Range, double Seconds)
 {
+    /// <summary>SQL: the columns that <see cref="Read"/> reads, of the version <c>p</c>.</summary>
+    public const string Columns = $"p.video_id, coalesce(p.source_key, ''), p.range_start, p.range_end, {SecondsSql}";
+
+    public const string SecondsSql = "coalesce(nullif((p.media ->> 'durationSeconds')::float8, 0), 1)";
+
     /// <summary>Players begin a little after the start, stop a little before the end, and jump over small gaps.</summary>
     private const double SlackSeconds = 0.5;
 
@@ -16,6 +21,9 @@ internal sealed record ShownFile(Guid VideoId, string File, SourceRange Range, d
 
     /// <summary>All that it shows, as an <c>int4multirange</c>.</summary>
     public string Times => TimesOf([(0, Seconds)]);
+
+    public static ShownFile Read(NpgsqlDataReader row) =>
+        new(row.GetGuid(0), row.GetString(1), new SourceRange(row.GetDouble(2), row.GetNullable<double?>(3)), row.GetDouble(4));
 
     public static ShownFile Of(VideoDetails video)
     {
@@ -30,7 +38,7 @@ internal sealed record ShownFile(Guid VideoId, string File, SourceRange Range, d
         );
 
     /// <param name="duration">The length as the player sees it.</param>
-    public string TimesOf(IEnumerable<LtiPlayedRange> played, double duration)
+    public string TimesOf(IEnumerable<PlayedRange> played, double duration)
     {
         List<(double From, double To)> joined = [];
         foreach (var (start, end) in played.OrderBy(range => range.Start))
@@ -51,8 +59,11 @@ internal sealed record ShownFile(Guid VideoId, string File, SourceRange Range, d
         double Rounded(double seconds) => Math.Round(seconds / Seconds * Steps, MidpointRounding.ToEven) * Seconds / Steps;
     }
 
+    public int MillisecondsOf(double seconds) => (int)Math.Round(1000 * Range.ToSource(seconds), MidpointRounding.ToEven);
+
+    /// <summary>Converts a time of the file to the nearest position in this version.</summary>
+    public double PositionOf(int milliseconds) => Math.Clamp(Math.Round((milliseconds / 1000.0) - Range.Start, 3), 0, Seconds);
+
     private string TimesOf(IEnumerable<(double From, double To)> ranges) =>
         $"{{{string.Join(',', ranges.Select(range => $"[{MillisecondsOf(range.From)},{MillisecondsOf(range.To)})"))}}}";
-
-    private int MillisecondsOf(double seconds) => (int)Math.Round(1000 * Range.ToSource(seconds), MidpointRounding.ToEven);
 }

@@ -1,0 +1,1 @@
+delete from viewer_progress where user_id = $1
