@@ -30,6 +30,7 @@ internal static class ActionRoutes
         MapStreams(own);
         own.MapAccountActions();
         own.MapCourseActions();
+        own.MapProgressActions();
         own.MapUserActions();
         own.MapGroupActions();
         own.MapSiteActions();

@@ -29,9 +29,9 @@ internal static class CaptionActions
             using var approved = await api.SendAsync(HttpMethod.Post, $"{PathOf(id, language)}/approve", null);
             return context.Done("Saved.");
         });
-        captions.MapPost("/transcribe", async (HttpContext context, PlatformApi api, Guid id, [FromForm] string language) =>
+        captions.MapPost("/transcribe", async (HttpContext context, PlatformApi api, Guid id, IFormCollection form) =>
         {
-            using var started = await api.SendAsync(HttpMethod.Post, $"{PathOf(id, language)}/transcribe", null);
+            using var started = await api.SendAsync(HttpMethod.Post, $"{PathOf(id, LanguageOf(form))}/transcribe", null);
             return context.Done("The captions are being made.");
         });
     }
@@ -47,6 +47,9 @@ internal static class CaptionActions
             $"{form[field]}".Split('/').Take(MaxNames).Select(name => name.Length <= Limits.FileNameChars ? name : "");
     }
 
+    /// <summary>Reads the two fields of <c>LanguageChoice</c>.</summary>
+    private static string LanguageOf(IFormCollection form) => $"{form[form["language"] == "other" ? "other_language" : "language"]}".Trim();
+
     /// <summary>An empty segment, or one of dots, would lead to another route.</summary>
     private static string PathOf(Guid id, string language) =>
         $"/api/v1/videos/{id}/captions/{Uri.EscapeDataString(language.Trim().Replace('.', '-').PadRight(1, '-'))}";
@@ -61,7 +64,7 @@ internal static class CaptionActions
     private static async Task<IResult> PutAsync(HttpContext context, PlatformApi api, Guid id, IFormCollection form)
     {
         using StreamContent file = new(form.Files is [var first, ..] ? first.OpenReadStream() : Stream.Null);
-        var language = form["kind"] == "descriptions" ? DescriptionTags.Of($"{form["language"]}".Trim()) : $"{form["language"]}";
+        var language = form["kind"] == "descriptions" ? DescriptionTags.Of(LanguageOf(form)) : LanguageOf(form);
         var path = $"{PathOf(id, language)}?label={Uri.EscapeDataString($"{form["label"]}")}";
         var screens = form.ContainsKey("screen");
         using var saved = await api.SendAsync(HttpMethod.Put, screens ? $"{path}&screen=true" : path, file, ifMatch: form["etag"]);

@@ -54,7 +54,7 @@ internal static class CourseActions
         own.MapPost("/playlists/{id:guid}/remove/{videoId:guid}", async (HttpContext context, PlatformApi api, Guid id, Guid videoId) =>
         {
             using var removed = await api.SendAsync(HttpMethod.Delete, $"/api/v1/playlists/{id}/videos/{videoId}", null);
-            return context.Done("Removed from the playlist.");
+            return context.Done("Removed from the course.");
         });
     }
 
@@ -83,7 +83,7 @@ internal static class CourseActions
         var order = (await api.GetAsync<PlaylistInfo>($"/api/v1/playlists/{id}")).Videos.Select(video => video.Id).ToList();
         if (!order.Contains(videoId)) // the API would add it again
         {
-            return context.Fail(context.Say("This video was removed from the playlist meanwhile."));
+            return context.Fail(context.Say("This video was removed from the course meanwhile."));
         }
 
         place = from is { } shown ? Math.Clamp(order.IndexOf(videoId) + 1 + place.CompareTo(shown), 1, order.Count) : place;

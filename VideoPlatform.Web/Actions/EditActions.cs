@@ -56,11 +56,14 @@ internal static class EditActions
     {
         var versions = (await api.GetAsync<VersionList>($"/api/v1/videos/{id}/versions")).Versions;
         var current = versions.FirstOrDefault(version => version.Status == "current");
-        var stored = EditedFields.Trim(current, versions.FirstOrDefault(version => version.Status == "processing") ?? current);
+        var wanted = versions.FirstOrDefault(version => version.Status == "processing") ?? current;
+        var changed = FormChanges.Of(form, EditedFields.Trim(current, wanted)).ToDictionary(time => time.Name, time => time.Value);
 
-        // The API takes both times, so the one that the visitor left alone is the stored one.
-        var times = FormChanges.Of(form, stored).UnionBy(stored, time => time.Name).ToDictionary(time => time.Name, time => time.Value);
-        var (start, end) = (TimeOf(context, times["start"]) ?? 0, TimeOf(context, times["end"]));
+        // The form shows tenths of a second. A time that the visitor left alone stays exact, and so does the end of the file.
+        var endText = changed.GetValueOrDefault("end", Timecode.Write(wanted?.End ?? current?.SourceDuration));
+        var isFileEnd = changed.ContainsKey("end") && endText == Timecode.WriteShort(current?.SourceDuration);
+        var start = TimeOf(context, changed.GetValueOrDefault("start", Timecode.Write(wanted?.Start))) ?? 0;
+        var end = TimeOf(context, isFileEnd ? Timecode.Write(current?.SourceDuration) : endText);
         var body = new
         {
             start,

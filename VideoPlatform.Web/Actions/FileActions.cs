@@ -52,6 +52,9 @@ internal static class FileActions
         own.MapGet("/playlists/{id:guid}/analytics", (HttpContext context, PlatformApi api, Guid id) =>
             RelayAsync(context, api, $"playlists/{id}/analytics")
         );
+        own.MapGet("/playlists/{id:guid}/completion", (HttpContext context, PlatformApi api, Guid id) =>
+            RelayAsync(context, api, $"playlists/{id}/completion")
+        );
     }
 
     /// <summary>Passes on a file of the owner's. The browser has no credential for the API, and no playback token opens these.</summary>

@@ -24,6 +24,7 @@ internal static class OfferActions
                     message,
                     email = offered.Email,
                     closed = !offered.CanJoin,
+                    takesName = offered.TakesName,
                 }
             );
         });
@@ -31,14 +32,20 @@ internal static class OfferActions
                 context.Done("Welcome.", PageOf(await api.Client.AcceptOfferAsync(token, context.RequestAborted)))
             )
             .RequireAuthorization();
-        web.MapPost("/offers/join", async (HttpContext context, PlatformApi api, [FromForm] string token, [FromForm] string password) =>
-        {
-            var page = PageOf(await api.Client.InspectOfferAsync(token, context.RequestAborted));
-            return context.SignIn(
-                await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/offer/join", new { token, password }),
-                page
-            );
-        });
+        web.MapPost(
+            "/offers/join",
+            async (HttpContext context, PlatformApi api, [FromForm] string token, [FromForm] string password, [FromForm] string? name) =>
+            {
+                var page = PageOf(await api.Client.InspectOfferAsync(token, context.RequestAborted));
+                var request = new
+                {
+                    token,
+                    password,
+                    name,
+                };
+                return context.SignIn(await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/offer/join", request), page);
+            }
+        );
         web.MapPost(
             "/offers/sign-in",
             async (HttpContext context, PlatformApi api, [FromForm] string token, [FromForm] string username, [FromForm] string password) =>

@@ -15,8 +15,8 @@ internal static class PlaylistAdditions
         var refusal = videoIds.Length switch
         {
             0 => context.Say("Select at least one video."),
-            > MaxVideos => context.Say("A playlist holds at most {0} videos. Select fewer.", MaxVideos),
-            _ when !exists && title.Length == 0 => context.Say("Choose a playlist, or give the new one a name."),
+            > MaxVideos => context.Say("A course holds at most {0} videos. Select fewer.", MaxVideos),
+            _ when !exists && title.Length == 0 => context.Say("Choose a course, or give the new one a name."),
             _ => null,
         };
         if (refusal is not null)

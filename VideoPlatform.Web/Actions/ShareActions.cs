@@ -1,9 +1,11 @@
+using System.Text.Json;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Edits;
 
 namespace VideoPlatform.Web.Actions;
 
-/// <summary>The forms of the Share panel that concern people and groups.</summary>
+/// <summary>The forms of the Share dialog, except those for links.</summary>
 internal static class ShareActions
 {
     public static void MapShareActions(this RouteGroupBuilder own)
@@ -11,6 +13,11 @@ internal static class ShareActions
         foreach (var kind in Enum.GetValues<ContentKind>())
         {
             Map(own.MapGroup($"/{kind.Name()}s/{{id}}/access"), kind);
+            own.MapPost($"/{kind.Name()}s/{{id}}/audience", (HttpContext context, PlatformApi api, string id) =>
+                context.SaveAsync<JsonElement>(api, $"/api/v1/{kind.Name()}s/{Uri.EscapeDataString(id)}", stored =>
+                    EditedFields.Audience(stored.GetProperty("visibility").GetString())
+                )
+            );
         }
 
         own.MapPost(

@@ -7,8 +7,21 @@ namespace VideoPlatform.Web.Components;
 /// <param name="AddressOf">Returns the address that starts one of its videos.</param>
 public sealed record PlaylistVisit(PlaylistInfo Playlist, string Page, Func<Video, string> AddressOf)
 {
-    public static PlaylistVisit OnSite(PlaylistInfo playlist) =>
-        new(playlist, $"/playlists/{playlist.Id}", video => $"/watch/{video.Id}?list={playlist.Id}&autoplay=1");
+    /// <summary>Present if the playlist asks the viewer for completion.</summary>
+    public CompletionNoticeInfo? Completion { get; init; }
+
+    /// <summary>The videos with a tick. With a <see cref="Completion"/>, those that the teachers see as finished.</summary>
+    public IReadOnlyList<Guid> Finished { get; init; } = [];
+
+    /// <param name="progress">The viewer's, in this playlist.</param>
+    public static PlaylistVisit OnSite(PlaylistInfo playlist, ProgressInfo? progress) =>
+        new(playlist, $"/playlists/{playlist.Id}", video => $"/watch/{video.Id}?list={playlist.Id}&autoplay=1")
+        {
+            Completion = progress?.Completions is [var asked] ? asked : null,
+            Finished = progress?.Completions is [var course]
+                ? course.Finished
+                : [.. (progress?.Videos ?? []).Where(video => video.IsFinished).Select(video => video.VideoId)],
+        };
 
     /// <summary>For a page that chooses the video by <c>?v=</c>.</summary>
     public static PlaylistVisit At(PlaylistInfo playlist, string path, string fragment = "") =>

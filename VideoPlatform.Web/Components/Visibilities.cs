@@ -13,5 +13,9 @@ internal static class Visibilities
         ("private", Text("Private"), Text("Only you, and those with whom you share it.")),
     ];
 
+    /// <summary>"Private" alone would hide that a class watches it.</summary>
+    public static string LabelOf(Video video) =>
+        video is { Visibility: "private", IsShared: true } ? Text("Private, shared") : LabelOf(video.Visibility ?? "");
+
     public static string LabelOf(string value) => All.FirstOrDefault(each => each.Value == value).Label ?? value;
 }

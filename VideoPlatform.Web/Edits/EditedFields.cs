@@ -21,6 +21,8 @@ internal static class EditedFields
             new("tags", Text("Tags"), string.Join(", ", video.Tags)) { ToJson = List },
         ];
 
+    public static EditedField[] Audience(string? visibility) => [Visibility(visibility) with { Name = "audience" }];
+
     public static EditedField[] Download(Video video) =>
         [Checkbox("allow", Text("Viewers can download the MP4."), video.AllowDownload) with { Key = "allow_download", Closed = "" }];
 
@@ -29,8 +31,8 @@ internal static class EditedFields
     /// <param name="wanted">The version that is being made, or else the current one.</param>
     public static EditedField[] Trim(VersionInfo? current, VersionInfo? wanted) =>
         [
-            new("start", Text("Start"), Timecode.Write(wanted?.Start)),
-            new("end", Text("End"), Timecode.Write(wanted?.End ?? current?.SourceDuration)),
+            new("start", Text("Start"), Timecode.WriteShort(wanted?.Start)),
+            new("end", Text("End"), Timecode.WriteShort(wanted?.End ?? current?.SourceDuration)),
         ];
 
     public static EditedField[] Loudness(OptimizationInfo state) =>
@@ -114,6 +116,20 @@ internal static class EditedFields
             new("imprint", Text("Imprint"), site.ImprintUrl) { Key = "imprint_url" },
             new("privacy", Text("Privacy"), site.PrivacyUrl) { Key = "privacy_url" },
             new("terms", Text("Terms"), site.TermsUrl) { Key = "terms_url" },
+        ];
+
+    public static EditedField[] Setup(SetupInfo setup) =>
+        [
+            new("registration", Text("Who can register"), setup.Registration)
+            {
+                Closed = "closed",
+                Show = each => Say(Array.Find(Registrations.All, mode => mode.Value == each).Label ?? each),
+            },
+            Checkbox("progress", Text("Keep viewers' progress"), setup.KeepsProgress) with
+            {
+                Key = "keeps_progress",
+                Closed = "",
+            },
         ];
 
     public static EditedField[] LtiPlatform(LtiPlatformInfo platform) =>

@@ -1,12 +1,15 @@
 // What every page has: forms that answer in place, parts that stay current, small conveniences. Every page works without it.
 import { ask } from './ask.js';
+import './beside.ts';
 import './captions/elements.ts';
+import { closeDialogOf } from './dialogs.ts';
 import { forgetDraft } from './drafts.ts';
 import { save } from './edits/save.ts';
 import { showGiven } from './given.ts';
 import './languages.ts';
 import { refresh, watchParts, watchVideos } from './live.js';
 import { more, renew, restart, watchEnds } from './paging.js';
+import { forgetPositions } from './positions.ts';
 import { post } from './post.js';
 import './reorder.ts';
 import { chooseAll, chooseNone, chosen, countChosen } from './selection.ts';
@@ -33,6 +36,8 @@ document.addEventListener('submit', async event => {
   try {
     const answer = await save(form.getAttribute('action'), data, form);
     forgetDraft(form, sent);
+    closeDialogOf(form);
+    if (form.matches('[data-forgets-positions]')) forgetPositions();
     if (form.dataset.answer === 'copy') showGiven(answer, form);
     else if (answer.to) return location.assign(answer.to);
     else toast(answer.message, false, submitter?.dataset.undo && (() => undo(form, data, submitter.dataset.undo)));
@@ -48,6 +53,7 @@ document.addEventListener('submit', async event => {
 /** Shows the effect of a form that was posted. */
 async function show(form) {
   const part = form.closest('[data-refresh]');
+  const around = form.closest('dialog[open]') ?? part;
   const rows = chosen().map(input => input.closest('[data-key]'));
   if (form.id === 'chosen') rows.forEach(row => (row.querySelector('input[name=ids]').checked = false));
   // A form that edits something follows what is stored by itself, and keeps what was typed meanwhile (drafts.ts).
@@ -55,7 +61,7 @@ async function show(form) {
   if (form.id === 'chosen') await renew(rows);
   countChosen();
   // The row with the focus was removed.
-  if (part && !form.isConnected) part.querySelector('a[href], button, input:not([type=hidden])')?.focus();
+  if (part && !form.isConnected) around.querySelector('a[href], button, input:not([type=hidden])')?.focus();
 }
 
 async function undo(form, data, action) {
@@ -169,7 +175,9 @@ if (document.querySelector('[data-lti]')) import('./lti/start.ts');
 if (document.querySelector('[data-live-status]')) import('./audience.ts');
 if (document.querySelector('[data-link]')) import('./link.ts');
 if (document.querySelector('[data-add-members]')) import('./groups.ts');
+if (document.querySelector('.site-preview')) import('./site-preview.ts');
 if (document.querySelector('[data-shared]')) import('./shared.ts');
+if (document.querySelector('[data-reports]')) import('./progress.ts');
 if (document.querySelector('[data-unfinished]')) import('./unfinished.ts');
 if (document.querySelector('.entries')) import('./playlist.ts').then(({ preparePlaylists }) => preparePlaylists());
 document.querySelectorAll('.toast:not(.bad)').forEach(element => setTimeout(() => element.remove(), 6000));

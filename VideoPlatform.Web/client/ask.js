@@ -5,10 +5,9 @@ const dialog = document.getElementById('ask');
 /** Asks before something that cannot be taken back. The button that goes on repeats what it will do. */
 export async function ask(question, action = '') {
   dialog.querySelector('#ask-text').textContent = question;
-  // Other languages can begin with a word that keeps its capital.
-  const label = document.documentElement.lang === 'en' ? action.charAt(0).toLowerCase() + action.slice(1) : action;
-  // Translators: the value is the label of a button, with its capital.
-  dialog.querySelector('[value=yes]').textContent = action ? t('Yes, {0}', label) : t('Yes');
+  dialog.querySelector('[value=yes]').textContent = action || t('Yes');
+  const cancels = action.toLowerCase().includes(t('Cancel').toLowerCase()); // or both buttons would say the same
+  dialog.querySelector('[value=no]').textContent = cancels ? t('No') : t('Cancel');
   dialog.returnValue = '';
   dialog.showModal();
   await new Promise(resolve => dialog.addEventListener('close', resolve, { once: true }));

@@ -1,4 +1,5 @@
 // Sends an audio description as the body of a request. fetch reports no progress of an upload.
+import { closeDialogOf } from './dialogs.ts';
 import { refresh } from './parts.js';
 import { t } from './texts.js';
 import { toast } from './toast.js';
@@ -16,14 +17,16 @@ document.addEventListener('submit', async event => {
   form.querySelector('[role=alert]')?.remove();
   Object.assign(bar, { value: 0, hidden: false });
   try {
-    toast(await send(form, file, bar));
+    const message = await send(form, file, bar);
+    closeDialogOf(form);
+    toast(message);
     form.reset();
     await refresh();
   } catch (failure) {
     const { message } = failure as Error;
     const box = Object.assign(document.createElement('p'), { className: 'problem', role: 'alert', textContent: message });
-    if (form.isConnected) form.append(box);
-    else toast(message, true); // another tab was opened meanwhile
+    if (form.isConnected && form.closest('dialog')?.open) form.append(box);
+    else toast(message, true); // the dialog was closed meanwhile
   } finally {
     bar.hidden = true;
     removeEventListener('beforeunload', warn);
@@ -36,8 +39,9 @@ function send(form: HTMLFormElement, file: File, bar: HTMLProgressElement): Prom
   }
 
   const fields = new FormData(form);
+  const language = `${fields.get(fields.get('language') === 'other' ? 'other_language' : 'language')}`;
   const request = new XMLHttpRequest();
-  request.open('POST', `${form.action}?${new URLSearchParams({ language: `${fields.get('narration')}`, filename: file.name })}`);
+  request.open('POST', `${form.action}?${new URLSearchParams({ language, filename: file.name })}`);
   request.responseType = 'json';
   request.setRequestHeader('Accept', 'application/json');
   request.setRequestHeader('X-CSRF-Token', `${fields.get('__RequestVerificationToken')}`);

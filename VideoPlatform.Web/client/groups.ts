@@ -1,14 +1,16 @@
 // Shows whom a class list names, lets the manager choose its columns, and adds these people when that is confirmed.
+import { closeDialogOf } from './dialogs.ts';
 import { forgetDraft } from './drafts.ts';
 import { refresh } from './live.js';
 import { post } from './post.js';
 import { t } from './texts.js';
+import { toast } from './toast.js';
 
 type Result = { text: string; note: string; outcome: string; invalid: boolean };
 type Choice = { name: string; value: string; options: { value: string; text: string }[] };
 
-const find = <T extends HTMLElement>(selector: string) => document.querySelector(`[data-add-members] ${selector}`) as T;
-const form = find<HTMLFormElement>('form');
+const form = document.querySelector('[data-add-members]') as HTMLFormElement;
+const find = <T extends HTMLElement>(selector: string) => form.querySelector(selector) as T;
 const add = find<HTMLButtonElement>('[data-add]');
 const selects = [...form.querySelectorAll<HTMLSelectElement>('[data-choices] select')];
 
@@ -33,13 +35,16 @@ function show(textContent: string, className = '', results: Result[] = [], confi
   find('[data-check]').classList.toggle('quiet', !add.hidden);
 }
 
+/** The only column with addresses needs no choice. Its hidden field is still sent. */
+const isObvious = ({ name, value, options }: Choice) => name === 'column' && Boolean(value) && options.length === 2;
+
 function offer(choices: Choice[]) {
-  find('[data-choices]').hidden = choices.length === 0;
   for (const select of selects) {
     const choice = choices.find(each => each.name === select.name);
     select.replaceChildren(...(choice?.options ?? []).map(({ text, value }) => new Option(text, value, false, value === choice?.value)));
-    (select.parentElement as HTMLElement).hidden = !choice;
+    (select.parentElement as HTMLElement).hidden = !choice || (isObvious(choice) && select !== document.activeElement);
   }
+  find('[data-choices]').hidden = selects.every(select => select.parentElement?.hidden);
   form.dispatchEvent(new Event('input', { bubbles: true })); // otherwise the draft would bring back the earlier choices
 }
 
@@ -61,12 +66,18 @@ async function confirm() {
   try {
     const { message, results } = await post(add.formAction, new FormData(form));
     offer([]);
-    show(message, '', results);
     find<HTMLInputElement>('[type=file]').value = '';
-    // Text with mistakes stays, to be corrected and sent again.
-    if (!results.some((result: Result) => result.invalid)) form.reset();
+    if (results.some((result: Result) => result.invalid)) {
+      // Text with mistakes stays, to be corrected and sent again.
+      show(message, '', results);
+      find('[data-check]').focus();
+    } else {
+      show('');
+      form.reset();
+      closeDialogOf(form);
+      toast(message);
+    }
     forgetDraft(form);
-    find('[data-check]').focus();
     await refresh();
   } catch (failure) {
     Object.assign(find('[role=status]'), { textContent: (failure as Error).message, className: 'problem' });

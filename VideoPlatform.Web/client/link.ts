@@ -13,18 +13,20 @@ function fill(name: string, value: string) {
 
 async function check(token: string) {
   fill('token', token);
-  show('form', false);
+  show(':is(form, [data-link-sign-in])', false);
   show('[data-link-checking]', true);
   try {
     const action = document.querySelector<HTMLElement>('[data-link]')?.dataset.link || '/web/links/check';
-    const { email, message, closed } = await post(action, new FormData(all('form')[0] as HTMLFormElement));
+    const { email, message, closed, takesName } = await post(action, new FormData(all('form')[0] as HTMLFormElement));
     fill('username', email);
     show('[data-link-code]', false);
-    show(':is(form, [data-link-email])', true);
+    show(':is(form, [data-link-sign-in], [data-link-email])', true);
     for (const element of all('[data-link-message]')) element.textContent = message;
     show('[data-link-join]', !closed);
     show('[data-link-closed]', closed);
-    all('form:not([hidden]) [type=password]')[0]?.focus();
+    show('[data-link-name]', takesName);
+    if (closed) all('[data-link-sign-in]')[0]?.setAttribute('open', '');
+    all(`form:not([hidden]) ${takesName && !closed ? '[name=name]' : '[type=password]'}`)[0]?.focus();
   } catch (failure) {
     show('[data-link-failed]', true);
     all('[data-link-failed] [role=alert]')[0].textContent = (failure as Error).message;

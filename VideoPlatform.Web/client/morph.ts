@@ -12,7 +12,7 @@ const pathOf = (image: Element) => image.getAttribute('src')?.split('?')[0];
 const isLong = (element: Element) => 'isLong' in element && element.isLong === true;
 
 export function morph(part: Element, fresh: Element): void {
-  const kept = new Set(part.querySelectorAll('.refusal')); // a form's error stays until the form is sent again
+  const kept = new Set(part.querySelectorAll('.refusal, .toast')); // a form's error stays until the form is sent again
   withIds(part, fresh, () =>
     Idiomorph.morph(part, fresh, {
       callbacks: {

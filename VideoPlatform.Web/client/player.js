@@ -44,7 +44,7 @@ function prepare(player) {
   const video = player.querySelector('hls-video');
   const isLive = player.dataset.live !== undefined;
   const show = hints(player.querySelector('.hint'));
-  if (!isLive) position(video, `watch:${player.dataset.player}`, () => show('resumed'));
+  if (!isLive) position(video, player.dataset.player, () => show('resumed'));
   keys(player, video, show, statistics(player, video), captionStyle(player, cues(player, video)));
   const reload = failures(player, video);
   finish(player, video, reload);

@@ -3,7 +3,7 @@ import { t } from './texts.js';
 
 const watchedAt = (entry: HTMLElement): number => positionOf(entry.dataset.entry)?.on ?? 0;
 
-/** Scrolls a playlist to its current video, and offers to continue the one that the viewer left last. */
+/** Scrolls a playlist to its current video, and offers to continue the one that the viewer left last, or the next unfinished. */
 export function preparePlaylists(): void {
   const current = document.querySelector<HTMLElement>('.entries [aria-current]');
   current?.closest('.entries')?.scrollTo(0, current.offsetTop - current.offsetHeight);
@@ -12,7 +12,9 @@ export function preparePlaylists(): void {
   const entries = [...document.querySelectorAll<HTMLAnchorElement>('[data-entry]')];
   const [last] = entries.filter(watchedAt).sort((one, other) => watchedAt(other) - watchedAt(one));
   if (!button || !last) return;
-  button.href = last.href;
+  const next = entries.slice(entries.indexOf(last)).find(entry => entry.querySelector('.finished[hidden]'));
+  if (!next) return;
+  button.href = next.href;
   button.lastElementChild?.replaceChildren(t('Continue watching'));
-  last.ariaCurrent = 'true';
+  next.ariaCurrent = 'true';
 }

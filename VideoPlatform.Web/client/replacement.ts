@@ -1,5 +1,6 @@
 // Sends a video's new file. The browser remembers the upload, so that the same file continues it after the page was closed.
 import { ask } from './ask.js';
+import { closeDialogOf } from './dialogs.ts';
 import { keep, keptAt } from './kept.js';
 import { refresh } from './parts.js';
 import { post } from './post.js';
@@ -10,7 +11,7 @@ import { discard, transfer } from './transfer.js';
 let sending: { share: number; cancel: () => void } | undefined;
 let problem = '';
 
-/** Also runs after each refresh, which resets the form to what the server has rendered. */
+/** Also runs after each refresh, which resets the section to what the server has rendered. */
 function show(): void {
   const part = <T extends HTMLElement>(selector: string) => document.querySelector(`[data-replace] ${selector}`) as T;
   if (!part('.line')) return;
@@ -35,6 +36,7 @@ export async function replace(form: HTMLFormElement, file: File): Promise<void> 
     kept = { identity, token: (await post(form.action, fields)).token };
   }
 
+  closeDialogOf(form);
   const report = (message = '') => {
     problem = message;
     show();

@@ -1,25 +1,26 @@
-// Fills "Continue watching". The browser keeps only ids and times: titles and pictures come from the server, which checks access.
+// Fills "Continue watching". Positions have only ids and times: titles and pictures come from the server, which checks access.
 import { keep } from './kept.js';
 import { pageAt } from './page.js';
-import { canResume, ownKey, positionOf } from './positions.ts';
+import { canResume, isFinished, ownKey, positionOf, watchedIds } from './positions.ts';
+import { post } from './post.js';
 import { t } from './texts.js';
 import { readable } from './times.js';
+import { toast } from './toast.js';
 
-/** More are requested than shown, because the account can have lost access to some. */
-const maxRequested = 24;
+/** More are requested than shown, because the account can have finished some, or lost access to them. */
+const maxRequested = 40;
 const maxShown = 4;
 
 const section = document.querySelector('[data-unfinished]') as HTMLElement;
 
+const tokenForm = () => document.querySelector('form.sign-out') as HTMLFormElement;
+
 /** Returns the videos that the account has begun, the last one first. */
 function begun(): string[] {
-  try {
-    const ids = new Set(Object.keys(localStorage).flatMap(key => key.match(/^watch:([0-9a-f-]{36}):/)?.[1] ?? []));
-    const watchedAt = (id: string) => positionOf(id)?.on ?? 0;
-    return [...ids].filter(id => canResume(positionOf(id))).sort((one, other) => watchedAt(other) - watchedAt(one));
-  } catch {
-    return []; // the browser denies storage
-  }
+  const watchedAt = (id: string) => positionOf(id)?.on ?? 0;
+  return watchedIds()
+    .filter(id => /^[0-9a-f-]{36}$/.test(id) && !isFinished(id) && canResume(positionOf(id)))
+    .sort((one, other) => watchedAt(other) - watchedAt(one));
 }
 
 function cardOf(id: string, grid: Element): Element | undefined {
@@ -30,7 +31,13 @@ function cardOf(id: string, grid: Element): Element | undefined {
   bar.value = kept.at;
   const query = new URLSearchParams({ ...(kept.list ? { list: kept.list } : {}), autoplay: '1' });
   for (const link of card.querySelectorAll('a')) link.href = `/watch/${id}?${query}`;
-  card.querySelector('button')?.addEventListener('click', () => {
+  card.querySelector('button')?.addEventListener('click', async () => {
+    try {
+      await post(`/web/progress/${id}/forget`, new FormData(tokenForm()));
+    } catch (failure) {
+      toast((failure as Error).message, true);
+      return;
+    }
     keep(ownKey(`watch:${id}`), undefined);
     card.remove();
     section.hidden = !grid.firstElementChild;

@@ -52,16 +52,14 @@ export class UploadRow {
     this.visibility.value = kept?.visibility ?? uploader.querySelector('[name=visibility]').value;
     this.button = this.element.querySelector('[data-do=next]');
     this.problem = this.element.querySelector('.problem');
-    this.uploadBar = this.element.querySelector('[data-part=upload]');
-    this.processingBar = this.element.querySelector('[data-part=processing]');
-    this.uploadBar.ariaLabel = t('Upload of {0}', this.name);
-    this.processingBar.ariaLabel = t('Processing of {0}', this.name);
+    this.bar = this.element.querySelector('progress');
+    this.bar.ariaLabel = t('Upload of {0}', this.name);
     this.element.querySelector('[data-do=remove]').ariaLabel = t('Remove {0}', this.name);
     this.element.querySelector('[data-do=remove]').onclick = () => this.remove();
     this.button.onclick = () => this.next();
     this.element.querySelector('[name=ids]').ariaLabel = t('Select {0}', this.name);
     this.element.querySelector('.upload-fields').addEventListener('change', () => this.describe());
-    this.uploadBar.value = this.sent / (this.size || 1); // a file can be empty
+    this.bar.value = this.sent / (this.size || 1); // a file can be empty
     if (file) this.become('waiting', t('Queued'));
     else this.become('missing', t('{0} % is there. Choose {1} again to continue.', Math.floor((100 * this.sent) / this.size), this.name));
   }
@@ -86,11 +84,11 @@ export class UploadRow {
     if (label) this.button.textContent = label();
     else if (document.activeElement === this.button) this.title.focus();
     this.button.hidden = !label;
-    if (note !== undefined) this.say('upload', note);
+    if (note !== undefined) this.say(note);
   }
 
-  say(part, text) {
-    this.element.querySelector(`[data-note=${part}]`).textContent = text;
+  say(text) {
+    this.element.querySelector('[data-note]').textContent = text;
   }
 
   next() {
@@ -127,7 +125,7 @@ export class UploadRow {
     this.stop = transfer(this.file, this.kept, {
       kept: () => this.keep(),
       sent: bytes => this.move(bytes),
-      waiting: reason => this.say('upload', `${reason ?? t('No connection.')} ${t('The upload continues by itself.')}`),
+      waiting: reason => this.say(`${reason ?? t('No connection.')} ${t('The upload continues by itself.')}`),
       done: videoId => this.process(videoId),
       failed: (message, status) => {
         // The address or the token has expired.
@@ -143,7 +141,7 @@ export class UploadRow {
 
   waitForNetwork() {
     if (this.state !== 'sending') return;
-    this.say('upload', `${t('No connection.')} ${t('The upload continues by itself.')}`);
+    this.say(`${t('No connection.')} ${t('The upload continues by itself.')}`);
     const timer = setTimeout(() => this.send(), 3000);
     this.stop = () => clearTimeout(timer);
   }
@@ -163,10 +161,10 @@ export class UploadRow {
     this.marks = [...this.marks.filter(([at]) => now - at < averageOver), [now, bytes]];
     const [[since, from]] = this.marks;
     this.rate = now - since > 500 ? ((bytes - from) * 1000) / (now - since) : this.rate;
-    if (this.page.isAlone()) tell(this.uploadBar, bytes / this.size);
-    else this.uploadBar.value = bytes / this.size;
+    if (this.page.isAlone()) tell(this.bar, bytes / this.size);
+    else this.bar.value = bytes / this.size;
     const share = t('{0} % of {1}', Math.floor((100 * bytes) / this.size), size(this.size));
-    this.say('upload', this.rate > 0 ? `${share} · ${size(this.rate)}/s · ${t('{0} left', span((this.size - bytes) / this.rate))}` : share);
+    this.say(this.rate > 0 ? `${share} · ${size(this.rate)}/s · ${t('{0} left', span((this.size - bytes) / this.rate))}` : share);
     if (now - (this.keptAt ?? 0) > 2000) {
       this.keptAt = now;
       this.keep();
@@ -180,8 +178,7 @@ export class UploadRow {
     this.forget();
     this.videoId = videoId;
     [this.sent, this.rate, this.stop] = [this.size, 0, undefined];
-    this.uploadBar.value = 1;
-    this.become('stored', t('{0}, done', size(this.size)));
+    this.become('stored');
     if (this.page.isAlone()) announce(t('{0} is uploaded.', this.name));
     this.page.left(this);
     this.stored = { ...told };
@@ -191,15 +188,19 @@ export class UploadRow {
 
   follow() {
     select(this.element, this.videoId);
-    this.say('processing', t('Queued'));
+    // The bar starts again, for the second stage.
+    Object.assign(this.bar, { value: 0, ariaLabel: t('Processing of {0}', this.name) });
+    this.bar.dataset.part = 'processing';
+    this.bar.previousElementSibling.textContent = t('Processing');
+    this.say(t('Queued'));
     const onStatus = async ({ state, progress }) => {
       if (state === 'PROCESSING') {
-        tell(this.processingBar, progress ?? this.processingBar.value);
-        this.say('processing', t('{0} %', Math.floor(100 * this.processingBar.value)));
+        tell(this.bar, progress ?? this.bar.value);
+        this.say(t('{0} %', Math.floor(100 * this.bar.value)));
       } else if (state === 'READY') this.ready();
       else if (state === 'FAILED') {
         const status = await fetch(`/video/${this.videoId}/status?token=${this.token}`).then(response => response.json()).catch(() => ({}));
-        this.say('processing', t('Failed'));
+        this.say(t('Failed'));
         deselect(this.element);
         // Another attempt helps against everything but the file itself.
         this.fail((await translated(status.reason)) ?? t('The video could not be processed.'), status.category === 'media' ? null : () => this.retry());
@@ -211,8 +212,8 @@ export class UploadRow {
   ready() {
     this.become('ready');
     showPoster(this.element, this.videoId);
-    this.processingBar.value = 1;
-    this.say('processing', t('Ready'));
+    this.bar.value = 1;
+    this.say(t('Ready'));
     const links = this.element.querySelector('[data-part=links]');
     links.querySelector('[data-link=watch]').href = `/watch/${this.videoId}`;
     links.querySelector('[data-link=details]').href = `/videos/${this.videoId}`;

@@ -43,7 +43,23 @@ public sealed class CaptionPageTests(Site site) : IClassFixture<Site>
         site.Answer($"{Api}/captions", 200, Tracks);
         site.Answer("/api/v1/jobs", 200, """{"jobs":[]}""");
         var (_, html, _) = await site.OpenAsync($"/videos/{Fixtures.Id}?tab=captions");
-        Assert.Matches("(?s)From the live stream.*Mark as reviewed: English.*<h2>Spoken descriptions.*Correct Scenes", html);
+        Assert.Matches("(?s)From the live stream.*Mark as reviewed: English.*<h2>Spoken descriptions.*Edit Scenes", html);
+    }
+
+    [Theory]
+    [InlineData("de", "de")]
+    [InlineData("other", "gsw")]
+    public async Task A_typed_code_counts_only_when_no_listed_language_is_chosen(string chosen, string expected)
+    {
+        site.Asked.Clear();
+        site.Answer($"{Api}/captions/{expected}/transcribe", 200, "{}");
+        using var response = await site.PostAsync(
+            $"/web/videos/{Fixtures.Id}/captions/transcribe",
+            "/upload",
+            ("language", chosen),
+            ("other_language", " gsw ")
+        );
+        Assert.Equal(System.Net.HttpStatusCode.OK, response.StatusCode);
     }
 
     [Fact]

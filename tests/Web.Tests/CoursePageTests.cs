@@ -45,7 +45,7 @@ public sealed class CoursePageTests(Site site) : IClassFixture<Site>
     [Theory]
     [InlineData("/playlists", $"/playlists/{Id}/edit")]
     [InlineData($"/playlists/{Id}", $"/watch/{Second}?list={Id}")]
-    [InlineData($"/playlists/{Id}/edit", "Unlisted, but this playlist shows it")]
+    [InlineData($"/playlists/{Id}/edit", "Unlisted, but this course shows it")]
     [InlineData($"/watch/{Id}?list={Id}", $"class=\"next\" href=\"/watch/{Second}?list={Id}")]
     [InlineData($"/embed/playlists/{Id}", $"class=\"next\" href=\"/embed/playlists/{Id}?v={Second}")]
     [InlineData($"/authors/{Id}", $"/playlists/{Id}")]
@@ -53,6 +53,7 @@ public sealed class CoursePageTests(Site site) : IClassFixture<Site>
     public async Task Each_page_leads_on_and_shows_texts_as_text(string page, string expected)
     {
         site.Answer("/api/v1/playlists", 200, $$"""{"playlists":[{{Playlist}}]}""");
+        site.Answer("/api/v1/courses", 200, $$"""{"courses":[{"id":"{{Id}}","title":"{{Markup}}","editable":true}]}""");
         site.Answer($"/api/v1/playlists/{Id}", 200, Playlist);
         site.Answer($"/api/v1/public/playlists/{Id}", 200, Playlist);
         site.Answer($"/api/v1/public/authors/{Id}", 200, $$"""{"display_name":"{{Markup}}","playlists":[{{Playlist}}],"videos":[]}""");

@@ -19,7 +19,21 @@ public sealed class EditTabTests(Site site) : IClassFixture<Site>
         site.Answer($"{Api}/versions", 200, $$"""{"versions":[{{version}},{{Current}}]}""");
         var (_, html, _) = await site.OpenAsync(Page);
         Assert.Contains(expected, html, StringComparison.Ordinal);
-        Assert.Contains("from 1:05.25", html, StringComparison.Ordinal);
+        Assert.Contains("from 1:05.3", html, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("0:01.2", "0:06", "\"start\":1.234,\"end\":6,")]
+    [InlineData("0:02", "0:07.7", "\"start\":2,\"end\":7.654,")]
+    [InlineData("0:01.2", "0:10.2", "\"start\":1.234,\"end\":10.168,")]
+    public async Task A_time_that_is_shown_rounded_stays_exact(string start, string end, string expected)
+    {
+        const string Versions = """{"versions":[{"version":2,"status":"current","start":1.234,"end":7.654,"source_duration":10.168}]}""";
+        site.Answer($"{Api}/versions", 200, Versions);
+        site.Answer($"{Api}/trim", 200, Versions);
+        (string, string)[] fields = [("start", start), ("was.start", "0:01.2"), ("end", end), ("was.end", "0:07.7")];
+        using var response = await site.PostAsync($"/web/videos/{Fixtures.Id}/trim", "/upload", fields);
+        Assert.Contains(expected, site.Asked.Last(asked => asked.Method == "PUT").Body, StringComparison.Ordinal);
     }
 
     [Theory]

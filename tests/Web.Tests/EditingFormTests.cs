@@ -16,11 +16,9 @@ public sealed class EditingFormTests(Site site) : IClassFixture<Site>
     private static readonly string[] _suggestions =
     [
         "AccountPage username",
-        "AudioDescriptionPanel narration",
-        "CaptionsTab language",
-        "DescriptionsPanel language",
         "ImportPage visibility",
         "InvitationsTab role",
+        "LanguageChoice language",
         "Library @name",
         "Live source",
         "LtiPicker graded",

@@ -19,7 +19,7 @@ public sealed class LinkPreviewTests(Site site) : IClassFixture<Site>
         $"/authors/{Id}",
         $"/api/v1/public/authors/{Id}",
         $$"""{"display_name":"Ada","playlists":[],"videos":{{Videos}}}""",
-        "Ada|Videos and playlists by Ada|/stream/b/poster"
+        "Ada|Videos and courses by Ada|/stream/b/poster"
     )]
     [InlineData(
         "/live/show",

@@ -1,4 +1,7 @@
 using System.Net;
+using System.Reflection;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Components;
 
 namespace Web.Tests;
 
@@ -15,10 +18,27 @@ public sealed class NavigationTests(Site site) : IClassFixture<Site>
     {
         var header = await HeaderAsync(role, Page);
         var main = header.Split("</nav>")[0];
-        Assert.Contains("\"/groups\"", main);
+        Assert.Matches("(?s)>Home<.*\"/courses\".*\"/groups\"", main);
         Assert.DoesNotContain("\"/jobs\"", main);
         Assert.Equal(hasJobs, header.Contains("\"/jobs\""));
-        Assert.Equal((administers, administers), (header.Contains("/admin/usage"), header.Contains("/admin/audit")));
+        Assert.Equal(administers, header.Contains("\"/admin/"));
+    }
+
+    [Fact]
+    public async Task A_page_of_the_administration_leads_to_all_others()
+    {
+        site.Answer("/api/v1/auth/me", 200, Fixtures.Me.Replace("\"user\"", "\"admin\""));
+        site.Answer("/api/v1/audit", 200, """{"entries":[]}""");
+        var sidebar = (await site.OpenAsync("/admin/audit")).Html.Split("class=\"sidebar\"")[1].Split("</nav>")[0];
+        var pages = typeof(VideoPlatform.Web.WebClient)
+            .Assembly.GetTypes()
+            .Where(type => type.GetCustomAttribute<AuthorizeAttribute>()?.Roles == "admin")
+            .ToList();
+        Assert.All(pages, page => Assert.Contains($"href=\"{page.GetCustomAttribute<RouteAttribute>()!.Template}\"", sidebar));
+        Assert.Equal(
+            "AdminLayout",
+            Assert.Single(pages.Select(page => page.GetCustomAttribute<LayoutAttribute>()?.LayoutType.Name).Distinct())
+        );
     }
 
     [Theory]

@@ -42,15 +42,8 @@ public sealed class PageStateTests(Site site) : IClassFixture<Site>
         );
         site.Answer("/api/v1/signing-keys", 200, """{"signing_keys":[{"id":"k1","name":"Course"}]}""");
 
-        var html = await AssertShowsAsync(
-            "/account",
-            "37 of 100",
-            $"/account/logins/{Id}/end",
-            $"/account/keys/{Id}/revoke",
-            "never used",
-            "last used",
-            "/account/signing-keys/k1/revoke"
-        );
+        var html = await AssertShowsAsync("/account", "37 of 100", $"/account/logins/{Id}/end");
+        await AssertShowsAsync("/developers", $"/account/keys/{Id}/revoke", "never used", "last used", "/account/signing-keys/k1/revoke");
 
         Assert.DoesNotContain($"/account/logins/{Own}/end", html, StringComparison.Ordinal);
     }

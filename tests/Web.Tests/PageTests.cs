@@ -20,7 +20,8 @@ public sealed partial class PageTests(Site site) : IClassFixture<Site>
     [InlineData("/jobs", "/api/v1/jobs")]
     [InlineData("/jobs?status=dead", "/api/v1/dlq")]
     [InlineData("/live", "/streams")]
-    [InlineData("/account", "/api/v1/api-keys", "/api/v1/signing-keys", "/api/v1/auth/logins")]
+    [InlineData("/account", "/api/v1/auth/logins")]
+    [InlineData("/developers", "/api/v1/api-keys", "/api/v1/signing-keys")]
     public async Task An_empty_platform_has_every_page(string page, params string[] asked)
     {
         foreach (var path in asked)

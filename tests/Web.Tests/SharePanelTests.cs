@@ -59,6 +59,20 @@ public sealed class SharePanelTests(Site site) : IClassFixture<Site>
         Assert.Contains(site.Asked, asked => (asked.Method, asked.Path, asked.Body) == (method, $"/api/v1/{path}", body));
     }
 
+    [Theory]
+    [InlineData("videos", "private", """{"visibility":"public"}""")]
+    [InlineData("channels", "private", """{"visibility":"public"}""")]
+    [InlineData("playlists", "unlisted", null)] // another tab has made it private
+    public async Task Its_audience_is_saved_unless_it_was_changed_meanwhile(string kind, string was, string? patch)
+    {
+        site.Answer($"/api/v1/{kind}/{Id}", 200, """{"visibility":"private"}""");
+        site.Asked.Clear();
+        using var response = await site.PostAsync($"/web/{kind}/{Id}/audience", "/upload", ("audience", "public"), ("was.audience", was));
+
+        Assert.Equal(patch is null ? HttpStatusCode.Conflict : HttpStatusCode.OK, response.StatusCode);
+        Assert.Equal(patch, site.Asked.SingleOrDefault(asked => asked.Method == "PATCH").Body);
+    }
+
     private async Task<string> OpenAsync(string visibility, int status, string access)
     {
         site.Answer($"/api/v1/videos/{Id}", 200, Fixtures.Video.Replace("unlisted", visibility));

@@ -96,7 +96,7 @@ public sealed class StudioTests : IClassFixture<Site>
         var html = await OpenAsync($"/videos/{Id}?tab={tab}");
         Assert.Contains(expected, html);
         Assert.Contains("/manifest?token=granted", html);
-        Assert.DoesNotMatch("name=\"visibility|/delete|/replace|/restore|remove_older|>Share<|Advanced|Add to playlist", html);
+        Assert.DoesNotMatch("name=\"visibility|/delete|/replace|/restore|remove_older|>Share<|Advanced|Add to course", html);
         Assert.All(_site.Addresses, address => Assert.DoesNotMatch("playback-tokens|jobs|share-links|access", address));
     }
 
@@ -108,6 +108,7 @@ public sealed class StudioTests : IClassFixture<Site>
         Assert.Contains($"/move/{Id}", html);
         Assert.Contains($"/remove/{Course}", html);
         Assert.DoesNotMatch($"name=\"visibility|/delete|/remove/{Id}", html);
+        Assert.DoesNotContain("name=\"visibility", await OpenAsync($"/playlists/{Course}/edit?tab=details"));
         Assert.All(_site.Addresses, address => Assert.DoesNotMatch("share-links|access", address));
     }
 
@@ -117,7 +118,7 @@ public sealed class StudioTests : IClassFixture<Site>
     public async Task A_course_shows_its_totals_and_works_without_them(int status, string expected)
     {
         _site.Answer($"{CourseApi}/analytics", status, """{"total":{"views":42},"videos":[{"title":"Cells","total":{"views":42}}]}""");
-        Assert.Contains(expected, await OpenAsync($"/playlists/{Course}/edit"));
+        Assert.Contains(expected, await OpenAsync($"/playlists/{Course}/edit?tab=views"));
     }
 
     [Fact]
@@ -130,19 +131,20 @@ public sealed class StudioTests : IClassFixture<Site>
     }
 
     [Fact]
-    public async Task A_viewer_without_playlists_is_sent_to_the_courses()
+    public async Task A_viewer_finds_the_shared_courses_at_the_address_of_playlists()
     {
         await using Site site = new();
         await site.InitializeAsync();
         site.Answer("/api/v1/auth/me", 200, Fixtures.Me.Replace("\"user\"", "\"viewer\"", StringComparison.Ordinal));
-        site.Answer("/api/v1/playlists", 200, """{"playlists":[]}""");
-        var (status, _, response) = await site.OpenAsync("/playlists");
-        Assert.Equal((HttpStatusCode.Redirect, "/courses"), (status, $"{response.Headers.Location}"));
+        site.Answer("/api/v1/courses", 200, """{"courses":[{"id":"1","title":"Biology","role":"viewer"}]}""");
+        var (_, html, _) = await site.OpenAsync("/playlists");
+        Assert.Contains(">Biology<", html);
+        Assert.DoesNotContain("Create a course", html);
     }
 
     [Theory]
-    [InlineData("admin", "0194720e-8c10-7b5e-9d3a-2f6b1c0e4a71", $"/videos/{Id}", "Add to playlist", true)]
-    [InlineData("admin", Course, $"/videos/{Id}", "Add to playlist", false)]
+    [InlineData("admin", "0194720e-8c10-7b5e-9d3a-2f6b1c0e4a71", $"/videos/{Id}", "Add to course", true)]
+    [InlineData("admin", Course, $"/videos/{Id}", "Add to course", false)]
     [InlineData("viewer", Course, "/library", "href=\"/upload\"", false)]
     public async Task An_account_is_offered_only_what_it_may_do(string role, string owner, string page, string offer, bool expected)
     {
@@ -151,7 +153,8 @@ public sealed class StudioTests : IClassFixture<Site>
         site.Answer("/api/v1/auth/me", 200, Fixtures.Me.Replace("\"user\"", $"\"{role}\"", StringComparison.Ordinal));
         site.Answer("/api/v1/videos", 200, """{"videos":[]}""");
         site.Answer(VideoApi, 200, Fixtures.Video);
-        site.Answer($"{VideoApi}/access", 200, $$"""{"owner":{"id":"{{owner}}"},"visibility":"public"}""");
+        const string Unshared = """ "visibility":"public","grants":[],"share_links":[],"through":[] """;
+        site.Answer($"{VideoApi}/access", 200, $$"""{"owner":{"id":"{{owner}}"},{{Unshared}}}""");
         var (status, html, _) = await site.OpenAsync(page);
         Assert.Equal((HttpStatusCode.OK, expected), (status, html.Contains(offer, StringComparison.Ordinal)));
     }

@@ -1,15 +1,14 @@
-import { keep, keptAt } from '../kept.js';
-import { canResume, ownKey } from '../positions.ts';
+import { keep } from '../kept.js';
+import { canResume, forgetExpired, ownKey, positionOf } from '../positions.ts';
+import { isEarly } from './early.ts';
 import { linkedMoment } from './moments.ts';
 import { canSeek } from './webkit.ts';
 
-const days = 90;
-
 /** Remembers where the visitor was in a video, and starts there unless the page's address names a moment. */
-export function position(video, name, onResumed) {
-  forget();
-  const key = ownKey(name);
-  const kept = keptAt(key);
+export function position(video, id, onResumed) {
+  forgetExpired();
+  const key = ownKey(`watch:${id}`);
+  const kept = positionOf(id);
   video.addEventListener(
     canSeek,
     () => {
@@ -26,17 +25,11 @@ export function position(video, name, onResumed) {
   const save = () => {
     if (!video.currentTime || video.ended) return; // 0 also while a source is loading
     last = video.currentTime;
-    keep(key, { at: last, on: Date.now(), list: new URLSearchParams(location.search).get('list') ?? kept?.list });
+    const isBrief = !isEarly(video.src) && document.querySelector('[data-reports-position]') !== null;
+    keep(key, { at: last, on: Date.now(), list: new URLSearchParams(location.search).get('list') ?? kept?.list, isBrief });
   };
   video.addEventListener('timeupdate', () => Math.abs(video.currentTime - last) >= 5 && save());
   video.addEventListener('pause', save);
   addEventListener('pagehide', () => video.paused || save());
   video.addEventListener('ended', () => keep(key, undefined));
-}
-
-function forget() {
-  try {
-    for (const key of Object.keys(localStorage).filter(key => key.startsWith('watch:')))
-      if (Date.now() - keptAt(key)?.on > days * 864e5) keep(key, undefined);
-  } catch {}
 }

@@ -1,7 +1,9 @@
 // The handles of a trim. They are range inputs over thumbnails, and follow the form's fields, which also work without them.
 import { cues } from '../storyboard.js';
-import { secondsOf, timeOf } from '../time.ts';
+import { secondsOf } from '../time.ts';
 import { showDividedCues } from './divided.ts';
+import { followPlayer, lastFrameSeconds } from './playhead.ts';
+import { shortTimeOf } from './times.ts';
 
 const minSeconds = 0.5;
 const keySteps: Record<string, number> = { ArrowLeft: -0.1, ArrowDown: -0.1, ArrowRight: 0.1, ArrowUp: 0.1, PageDown: -5, PageUp: 5 };
@@ -32,29 +34,38 @@ function start(): void {
   const place = (name: string, seconds: number) => timeline.style.setProperty(name, `${(100 * seconds) / length}%`);
   let followed: string | undefined;
 
+  /** Reads a field as the server does: an untouched time is exact, and so is the end of the file. */
+  function secondsAt(side: number): number {
+    const { value, defaultValue, dataset } = field(side);
+    if (value === defaultValue && dataset.exact) return Number(dataset.exact);
+    return side && value === shortTimeOf(length) ? length : (secondsOf(value) ?? side * length);
+  }
+
   function follow(): void {
-    const times = `${field(0).value} ${field(1).value}`;
-    if (times === followed || !timeline?.isConnected) return;
+    if (!timeline?.isConnected) return;
+    const times = `${secondsAt(0)} ${secondsAt(1)}`;
+    if (times === followed) return;
     followed = times;
     for (const [side, handle] of handles.entries()) {
-      handle.valueAsNumber = secondsOf(field(side).value) ?? side * length;
-      handle.setAttribute('aria-valuetext', timeOf(handle.valueAsNumber));
+      handle.valueAsNumber = secondsAt(side);
+      handle.setAttribute('aria-valuetext', shortTimeOf(handle.valueAsNumber));
       place(side ? '--end' : '--start', handle.valueAsNumber);
     }
     showDividedCues(handles[0].valueAsNumber, handles[1].valueAsNumber < length ? handles[1].valueAsNumber : undefined);
   }
 
   function move(side: number, wanted: number): void {
-    const [min, max] = side ? [handles[0].valueAsNumber + minSeconds, length] : [0, handles[1].valueAsNumber - minSeconds];
-    const seconds = Math.max(0, Math.min(max, Math.max(min, wanted)));
+    const [earliestEnd, latestStart] = [handles[0].valueAsNumber + minSeconds, handles[1].valueAsNumber - minSeconds];
+    const [min, max] = side ? [Math.ceil(earliestEnd * 10) / 10, length] : [0, Math.floor(latestStart * 10) / 10];
+    field(side).value = shortTimeOf(Math.max(0, Math.min(max, Math.max(min, wanted))));
+    const seconds = secondsAt(side);
     handles[side].valueAsNumber = seconds;
-    field(side).value = timeOf(seconds);
     field(side).dispatchEvent(new Event('input', { bubbles: true }));
     follow();
     const video = document.querySelector<HTMLVideoElement>('hls-video');
     if (!video?.readyState) return;
     video.pause();
-    video.currentTime = Math.max(0, seconds - servedStart - side * 0.003); // the frame at the end is not kept
+    video.currentTime = Math.max(0, seconds - servedStart - side * lastFrameSeconds);
   }
 
   for (const [side, handle] of handles.entries()) {
@@ -71,6 +82,7 @@ function start(): void {
   place('--served-end', Number(timeline.dataset.end));
   timeline.hidden = false;
   follow();
+  followPlayer();
   drawFrames(timeline.firstElementChild as HTMLElement).catch(() => undefined); // the handles work without thumbnails
 }
 

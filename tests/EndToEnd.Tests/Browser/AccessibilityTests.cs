@@ -44,9 +44,12 @@ public sealed partial class AccessibilityTests(Platform platform)
         await using var admin = await Visitor.OpenAsync(platform);
         await admin.SignInAsAdminAsync();
         await admin.Page.GotoAsync("/account");
-        await OpenAsync("[popovertarget=admin-menu]", "#admin-menu");
         await OpenAsync("[popovertarget=account-menu]", "#account-menu");
         await OpenAsync("text=Sign out everywhere", "#ask");
+        await admin.Page.GotoAsync("/users");
+        await OpenAsync("td [popovertarget] >> nth=0", ".menu:popover-open");
+        await admin.Page.GotoAsync("/courses");
+        await OpenAsync("[command=show-modal]", "#new-course");
         await admin.Page.GotoAsync("/account/courses");
         await OpenAsync("text=Create a code", "#keep");
         AssertNoFindings();

@@ -27,6 +27,8 @@ public sealed class AccountTests(Platform platform)
         await visitor.SignAsync("Sign in", email, Account.Password);
         await page.ArrivesAsync("/account");
 
+        await visitor.FollowAsync("Keys and webhooks");
+        await page.ArrivesAsync("/developers");
         await visitor.TypeAsync(page.Locator("#keys [name=name]"), "script");
         await visitor.PressAsync(page.Locator("[action='/web/account/keys'] button"));
         await Assertions.Expect(page.Locator("#keep")).ToBeVisibleAsync();

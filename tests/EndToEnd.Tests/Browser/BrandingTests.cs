@@ -43,6 +43,8 @@ public sealed class BrandingTests(Platform platform) : IAsyncDisposable
         await admin.PressAsync("Save");
         await Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("dark enough");
         await admin.TypeAsync(page.GetByLabel("Accent colour"), "#0b6e4f");
+        await Expect(page.Locator(".site-preview strong")).ToHaveTextAsync(Name);
+        await Expect(page.Locator(".site-preview b")).ToHaveCSSAsync("background-color", "rgb(11, 110, 79)");
         await admin.PressAsync("Save");
         await Expect(page.GetByText("Saved.")).ToBeVisibleAsync();
         await Poll.UntilAsync(

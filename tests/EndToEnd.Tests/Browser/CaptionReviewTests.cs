@@ -23,8 +23,9 @@ public sealed class CaptionReviewTests(Platform platform)
         await page.GetByText("Automatic captions, not reviewed").WaitForAsync();
         Assert.Empty(await Axe.FindingsAsync(page));
         await visitor.PressAsync(page.Locator("#entries .name"));
+        await visitor.PressAsync("Actions for English (automatic)");
         await visitor.PressAsync("Mark as reviewed: English (automatic)");
-        await page.GetByLabel("Correct English", new() { Exact = true }).WaitForAsync();
+        await page.GetByLabel("Edit captions (English)", new() { Exact = true }).WaitForAsync();
 
         FilePayload chosen = new()
         {
@@ -32,12 +33,13 @@ public sealed class CaptionReviewTests(Platform platform)
             MimeType = "text/plain",
             Buffer = cue,
         };
-        await page.GetByLabel("File with descriptions").SetInputFilesAsync(chosen);
-        await visitor.TypeAsync(page.GetByLabel("Language of the descriptions"), "en");
         await visitor.PressAsync("Add descriptions");
+        await page.GetByLabel("File with descriptions").SetInputFilesAsync(chosen);
+        await page.GetByLabel("Language of the descriptions").SelectOptionAsync("en");
+        await visitor.PressAsync("Add");
         await page.GetByRole(AriaRole.Switch, new() { Name = "Spoken descriptions" }).WaitForAsync();
         Assert.Empty(await Axe.FindingsAsync(page));
-        await visitor.FollowAsync("Correct English (descriptions)");
+        await visitor.FollowAsync("Edit English (descriptions)");
         await visitor.TypeAsync(page.Locator("caption-editor textarea"), "A nucleus");
         await visitor.PressAsync("Save");
         await Poll.UntilAsync(

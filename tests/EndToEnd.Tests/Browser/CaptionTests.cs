@@ -59,7 +59,7 @@ public sealed class CaptionTests(Platform platform)
         await using var visitor = await Visitor.OpenAsync(platform, account, device);
         var page = visitor.Page;
         await page.GotoAsync($"/videos/{await UploadAsync(visitor)}?tab=captions");
-        await visitor.FollowAsync("Correct English");
+        await visitor.FollowAsync("Edit captions (English)");
         await visitor.TypeAsync(page.Locator("caption-editor textarea").Nth(1), "Chlorophyll");
         Assert.Empty(await Axe.FindingsAsync(page));
         await visitor.PressAsync("Save");

@@ -27,8 +27,10 @@ public sealed class ChannelEmbedTests(Platform platform) : IAsyncDisposable
         await using var owner = await Visitor.OpenAsync(platform, account);
         var page = owner.Page;
         await page.GotoAsync("/live");
-        await owner.TypeAsync(page.GetByLabel("Channel's name"), "Sunday match");
         await owner.PressAsync("Create a channel");
+        await owner.TypeAsync(page.GetByLabel("Channel's name"), "Sunday match");
+        await owner.PressAsync("Create");
+        await page.ClickAsync(".folded > summary");
         await page.Locator("[name=playlist]").SelectOptionAsync(playlist);
         await page.Locator("[name=visibility]").SelectOptionAsync("public");
         await page.Locator("[name=next]").FillAsync("2100-01-03T10:00");

@@ -54,6 +54,7 @@ public sealed class CourseTests(Platform platform)
         await InspectAsync(teacher, "figures");
 
         await teacher.Page.GotoAsync(editor);
+        await teacher.PressAsync("Share");
         await teacher.PressAsync("Revoke");
         await teacher.ConfirmAsync();
         await Expect(teacher.Page.GetByText("The link was revoked.")).ToBeVisibleAsync();
@@ -157,12 +158,14 @@ public sealed class CourseTests(Platform platform)
     private async Task<string> ArrangeAsync(Visitor teacher)
     {
         var page = teacher.Page;
-        await teacher.FollowAsync("Playlists");
-        await page.ArrivesAsync("/playlists");
+        await teacher.FollowAsync("Courses");
+        await page.ArrivesAsync("/courses");
+        await teacher.PressAsync("Create a course");
         await InspectAsync(teacher, "playlists");
         await teacher.TypeAsync(page.GetByLabel("Title"), "Biology 101");
-        await teacher.PressAsync("Create a playlist");
+        await teacher.PressAsync("Create");
         await page.ArrivesAsync("/playlists/.+/edit");
+        await teacher.PressAsync("Add videos");
         foreach (var name in _lectures.Order())
         {
             await teacher.ReachAsync(page.GetByRole(AriaRole.Checkbox, new() { Name = name }));
@@ -172,11 +175,13 @@ public sealed class CourseTests(Platform platform)
             }
         }
 
-        await teacher.PressAsync("Add to the playlist");
+        await teacher.PressAsync("Add to the course");
         await teacher.PressAsync("Move Evolution down");
         await Expect(page.Locator(".order .name")).ToHaveTextAsync(_lectures);
         await Expect(page.GetByLabel("Move Evolution down")).ToBeFocusedAsync();
 
+        await teacher.PressAsync("Share");
+        await teacher.PressAsync(page.GetByText("Note, password and expiry"));
         await teacher.TypeAsync(page.GetByLabel("Note (optional)"), "Spring term");
         await teacher.TypeAsync(page.GetByLabel("Password (optional)"), Password);
         await teacher.PressAsync("Create a share link");
@@ -202,13 +207,14 @@ public sealed class CourseTests(Platform platform)
         await page.Keyboard.PressAsync("Enter");
         await Expect(page.Locator(".playlist .moments").First).ToContainTextAsync("Mitochondria supply");
         await InspectAsync(student, "search");
-        await student.FollowAsync("Show all");
+        await student.FollowAsync("Clear the search");
         await Expect(page.Locator(".entries .name")).ToHaveTextAsync(_lectures);
 
         await student.FollowAsync("Play all");
         await student.VideoAsync("!video.paused && video.currentTime > 0.5");
         await page.Keyboard.PressAsync("k");
         await student.PressAsync(page.Locator("media-captions-button"));
+        await (student.Device == Device.Keyboard ? student.PressAsync("Transcript") : Task.CompletedTask); // a phone has tabs
         await student.TypeAsync(page.GetByLabel("Find in the transcript"), "mitochondria");
         await student.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = "Mitochondria supply" }));
         await student.VideoAsync("[...video.textTracks].some(each => each.mode === 'showing' && /Mito/.test(each.activeCues[0]?.text))");

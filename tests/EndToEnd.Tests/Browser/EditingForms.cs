@@ -31,7 +31,8 @@ public sealed class EditingForms
             ["title=Cells", "tags=a, b"],
             ["description", "Theirs\n<b>", "Mine"]
         ),
-        new("Download", "owner", "/videos/{video}?tab=share", "/videos/{video}/allow-download", ["allow=on"], [], []),
+        new("Download", "owner", "/videos/{video}?tab=download", "/videos/{video}/allow-download", ["allow=on"], [], []),
+        new("Audience", "owner", "/videos/{video}?tab=share", "/videos/{video}/audience", ["audience=internal"], [], []),
         new(
             "Chapters",
             "owner",
@@ -46,7 +47,7 @@ public sealed class EditingForms
         new(
             "Playlist",
             "owner",
-            "/playlists/{playlist}/edit",
+            "/playlists/{playlist}/edit?tab=details",
             "/playlists/{playlist}",
             ["visibility=private", "description=For 7b"],
             ["title=Biology"],
@@ -84,6 +85,7 @@ public sealed class EditingForms
             ["accent=#123456", "privacy=https://school.example/privacy", "terms=https://school.example/terms"],
             ["text", "Theirs", "Mine"]
         ),
+        new("Setup", "admin", "/admin/setup", "/site/setup", ["registration=invite"], ["progress="], []),
         new(
             "LtiPlatform",
             "admin",

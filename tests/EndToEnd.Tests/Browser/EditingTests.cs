@@ -45,6 +45,7 @@ public sealed class EditingTests(Platform platform)
         page.SetDefaultTimeout(Visitor.WithinMilliseconds);
         await page.GotoAsync($"/videos/{video}?tab=edit");
         await owner.VideoAsync("video.duration > 19");
+        await owner.PressAsync("Replace the file");
         await page.GetByLabel("New file").SetInputFilesAsync(await ClipAsync(5));
         await owner.ConfirmAsync();
         await owner.VideoAsync("Math.round(video.duration) === 5");
@@ -57,7 +58,7 @@ public sealed class EditingTests(Platform platform)
         var image = await Sources.ClipAsync("edit-poster", "png", Sources.Picture("1", 1, ",noise=alls=50", "1000x1000"), "", "-update 1");
         await page.GetByLabel("Upload an image").SetInputFilesAsync(image); // above the gateway's default limit of 1 MiB
         await page.WaitForFunctionAsync("() => document.querySelector('.poster-choice img').naturalHeight === 720");
-        await owner.PressAsync("From the player: moment");
+        await owner.PressAsync("Current position: moment");
         await owner.PressAsync("Use this frame");
         await page.WaitForFunctionAsync("() => document.querySelector('.poster-choice img').naturalHeight === 360");
 
@@ -94,6 +95,11 @@ public sealed class EditingTests(Platform platform)
         await owner.VideoAsync("Math.abs(video.currentTime - 5) < 0.2");
         await page.GetByText("so it is hidden: Thank you, <Quixotina>.").WaitForAsync();
         await page.GetByLabel("Handle of the end").PressAsync("PageDown");
+        await owner.PressAsync("Preview");
+        await owner.VideoAsync("!video.paused && video.currentTime < 14");
+        await owner.VideoAsync("video.paused && Math.abs(video.currentTime - 15) < 0.2");
+        var playhead = (await page.Locator(".trim-playhead").BoundingBoxAsync())!;
+        Assert.InRange((playhead.X - strip.X) / strip.Width, 0.73f, 0.77f);
         await page.GetByLabel("Remove older versions").CheckAsync();
         await owner.PressAsync("Trim");
 

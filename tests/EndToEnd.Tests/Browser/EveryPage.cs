@@ -32,6 +32,7 @@ internal static class EveryPage
             "/jobs?status=dead",
             "/live",
             "/account",
+            "/developers",
             $"/videos/{video}",
             $"/videos/{video}?tab=jobs",
             $"/videos/{video}?tab=edit",
@@ -39,6 +40,7 @@ internal static class EveryPage
             $"/videos/{video}?tab=analytics",
             $"/videos/{video}?tab=events",
             $"/videos/{video}?tab=share",
+            $"/videos/{video}?tab=download",
             $"/videos/{video}?tab=json"
         );
         await account.Http.PostAsJsonAsync($"/api/v1/videos/{video}/reports", new { reason = "Spam." }, Ct);
@@ -47,9 +49,11 @@ internal static class EveryPage
         var playlist = (await account.PostAsync("/api/v1/playlists", new { title = "7b", video_ids = new[] { video } })).GetProperty("id");
         await CheckAsync(visitor.Page, "/playlists", $"/playlists/{playlist}", $"/playlists/{playlist}/edit", "/courses");
         await CheckAsync(visitor.Page, $"/videos/{video}?tab=captions", $"/videos/{video}?tab=chapters");
-        await CheckAsync(admin.Page, "/admin/site", "/groups", "/admin/lti");
+        await CheckAsync(admin.Page, "/admin/setup", "/admin/site", "/groups", "/admin/lti");
         var group = (await platform.Admin.PostForJsonAsync("/api/v1/groups", new { name = $"{video:N}" })).GetProperty("id");
         await CheckAsync(admin.Page, $"/groups/{group}");
+        await CheckAsync(visitor.Page, $"/playlists/{playlist}/completion", $"/playlists/{playlist}/edit?q=none");
+        await CheckAsync(visitor.Page, $"/playlists/{playlist}/edit?tab=details", $"/playlists/{playlist}/edit?tab=views");
         var hook = new { url = new Uri(platform.Http.BaseAddress!, "/health"), events = new { job_failed = true } };
         var webhook = (await account.PostAsync("/api/v1/webhooks", hook)).GetProperty("id");
         await CheckAsync(visitor.Page, $"/webhooks/{webhook}", "/account/courses", "/", "/?q=7b", $"/playlists/{playlist}?q=none");

@@ -48,7 +48,7 @@ public sealed class ImportExportTests(Platform platform)
 
         var id = (await account.GetAsync("/api/v1/imports")).GetProperty("imports")[0].GetProperty("video_id").GetGuid();
         await platform.EndsAsync(id, "READY");
-        await page.GotoAsync($"/videos/{id}?tab=share");
+        await page.GotoAsync($"/videos/{id}?tab=download");
         var original = await page.RunAndWaitForDownloadAsync(() => owner.PressAsync(page.Locator("a[href$='/source']")));
         Assert.Equal(await File.ReadAllBytesAsync(file, Ct), await File.ReadAllBytesAsync(await original.PathAsync(), Ct));
         await page.GetByLabel("Viewers can download").PressAsync("Space");

@@ -24,7 +24,7 @@ public sealed class KeptInputTests(Platform platform)
         Assert.True(await page.EvaluateAsync<bool>(AsksBeforeLeaving));
 
         await visitor.FollowAsync("Details");
-        await Expect(page.Locator("form[data-draft]")).ToHaveAttributeAsync("data-draft", "Not saved yet");
+        await Expect(page.Locator("[data-refresh=tab] form[data-draft]")).ToHaveAttributeAsync("data-draft", "Not saved yet");
         await visitor.PressAsync("Save");
         await Expect(page.GetByText("Saved.")).ToBeVisibleAsync();
 

@@ -59,7 +59,7 @@ public sealed class LibraryTests(Platform platform)
         await Assertions.Expect(page.Locator("#chosen output")).ToHaveTextAsync($"{Videos} selected");
         await visitor.PressAsync("Public");
         await Assertions.Expect(page.Locator("#ask")).ToContainTextAsync($"{Videos} videos");
-        await visitor.PressAsync("Keep it");
+        await visitor.PressAsync(visitor.Page.Locator("#ask [value=no]"));
         Assert.Equal(0, (await account.GetAsync("/api/v1/videos?visibility=public")).GetProperty("videos").GetArrayLength());
         await visitor.PressAsync("Internal");
         await visitor.ConfirmAsync();
@@ -77,8 +77,8 @@ public sealed class LibraryTests(Platform platform)
         await page.GotoAsync("/library?view=table");
         await page.GetByRole(AriaRole.Checkbox).Nth(1).ClickAsync();
         await page.GetByRole(AriaRole.Checkbox).Nth(3).ClickAsync(new() { Modifiers = [KeyboardModifier.Shift] });
-        await page.GetByText("Add to playlist").ClickAsync();
-        await page.GetByLabel("Name of the new playlist").FillAsync("Biology");
+        await page.GetByText("Add to course").ClickAsync();
+        await page.GetByLabel("Name of the new course").FillAsync("Biology");
         await page.Keyboard.PressAsync("Enter");
         await Assertions.Expect(page.GetByText("Added 3 videos to Biology.")).ToBeVisibleAsync();
         var playlist = Assert.Single(await page.Locator("[name=playlist_id]").SelectOptionAsync("Biology"));

@@ -18,6 +18,7 @@ public sealed class LiveStreamTests(Platform platform)
         await using var stranger = await Visitor.OpenAsync(platform, device: device);
         var page = owner.Page;
         await page.GotoAsync("/live");
+        await owner.PressAsync("Create a single stream");
         await owner.TypeAsync(page.Locator("[name=title]"), "Friday's talk");
         await owner.PressAsync("Create the stream");
         await page.GetByLabel("Server", new() { Exact = true }).WaitForAsync();

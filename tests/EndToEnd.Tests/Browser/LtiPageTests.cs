@@ -34,7 +34,7 @@ public sealed class LtiPageTests(Platform platform)
         await Expect(page.GetByText("Now activate the tool")).ToBeVisibleAsync();
         await page.GotoAsync("/admin/lti");
         await Expect(page.GetByText(lms.ClientId)).ToBeVisibleAsync();
-        await visitor.PressAsync(page.GetByText("Connect by hand"));
+        await visitor.PressAsync("Connect by hand");
         Assert.Empty(await Axe.FindingsAsync(page));
 
         await page.Context.ClearCookiesAsync();

@@ -54,7 +54,6 @@ public sealed class OperatorTests(Platform platform)
         await Assertions.Expect(page.Locator("[data-refresh=workers] [data-state]").First).ToBeVisibleAsync();
         await Assertions.Expect(page.Locator("[data-refresh=storage]")).ToContainTextAsync("storage-node-1");
         await Assertions.Expect(page.Locator("[data-chart]")).ToBeVisibleAsync(new() { Timeout = 20_000 }); // once the page was refreshed
-        await visitor.PressAsync(page.Locator(".administration"));
         await visitor.FollowAsync("Users");
         var quota = page.GetByLabel($"Videos a day for {email}");
         await visitor.TypeAsync(quota, "5");

@@ -25,9 +25,10 @@ public sealed class OrganisationTests(Platform platform, Organisation organisati
         await Expect(page.GetByText("You need an invitation.")).ToBeVisibleAsync();
         await admin.SignInAsAdminAsync();
         await admin.Page.GotoAsync("/users?tab=invitations");
+        await admin.PressAsync("Invite people");
         await admin.TypeAsync(admin.Page.GetByLabel("Email"), Email);
         await admin.PressAsync("Invite");
-        await admin.PressAsync("Close");
+        await admin.PressAsync(admin.Page.Locator("#keep").GetByRole(AriaRole.Button, new() { Name = "Close", Exact = true }));
         await Expect(admin.Page.Locator("tr", new() { HasText = Email })).ToBeVisibleAsync();
 
         var invitation = await organisation.Mail.LinkAsync(Email);
@@ -45,12 +46,14 @@ public sealed class OrganisationTests(Platform platform, Organisation organisati
         await ChoosePasswordAsync(person, await organisation.Mail.LinkAsync(Email), "Set a new password", "the second password");
 
         await admin.Page.GotoAsync($"/users?q={_name}");
+        await admin.PressAsync($"Actions for {Email}");
         await admin.PressAsync("Suspend");
         await admin.ConfirmAsync();
         await Expect(admin.Page.Locator("td .chip")).ToHaveTextAsync("Suspended");
         await page.ReloadAsync();
         await person.SignAsync("Sign in", Email, "the second password");
         await Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("suspended");
+        await admin.PressAsync($"Actions for {Email}");
         await admin.PressAsync("Delete");
         await admin.ConfirmAsync();
         await Expect(admin.Page.GetByText("Nothing found")).ToBeVisibleAsync();
@@ -106,7 +109,7 @@ public sealed class OrganisationTests(Platform platform, Organisation organisati
         await person.PressAsync("Connect");
         await Expect(person.Page.GetByText("Connected", new() { Exact = true })).ToBeVisibleAsync();
         await person.PressAsync("Sign out");
-        await person.FollowAsync("Sign in");
+        await person.PressAsync(person.Page.Locator("header a.button"));
         await person.FollowAsync(Provider);
         await Expect(person.Page.GetByLabel($"Account of {Email}")).ToBeVisibleAsync();
     }

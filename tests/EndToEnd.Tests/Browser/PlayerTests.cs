@@ -38,6 +38,7 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
         }
 
         (_owner, _video) = _shared!.Value;
+        using var cleared = await _owner.Http.DeleteAsync("/api/v1/progress", Ct); // or it would continue from the last test
         _visitor = await Visitor.OpenAsync(platform, _owner);
     }
 
@@ -197,7 +198,13 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
         await Page.GotoAsync($"/videos/{_video}");
         await _visitor.PlayAsync();
         foreach (
-            var (tab, text) in new[] { ("Advanced", "Conformance"), ("Events", "Ready to watch"), ("JSON", "curl"), ("Share", "Embed") }
+            var (tab, text) in new[]
+            {
+                ("Advanced", "Conformance"),
+                ("Events", "Ready to watch"),
+                ("JSON", "curl"),
+                ("Download", "The original"),
+            }
         )
         {
             await Page.GetByRole(AriaRole.Link, new() { Name = tab, Exact = true }).ClickAsync();
@@ -247,15 +254,15 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
         var video = await _owner.Http.UploadAsync(await Library.ShortClipAsync());
         await platform.EndsAsync(video, "READY");
         await Page.GotoAsync($"/videos/{video}");
-        await _visitor.ReachAsync(Page.GetByLabel(device == Device.Mouse ? "Private" : "Unlisted"));
-        for (var presses = 0; presses < 2 && !await Page.GetByLabel("Private").IsCheckedAsync(); presses++)
+        await _visitor.ReachAsync(Page.Locator($"[type=radio][value={(device == Device.Mouse ? "private" : "unlisted")}]"));
+        for (var presses = 0; presses < 2 && !await Page.Locator("[type=radio][value=private]").IsCheckedAsync(); presses++)
         {
             await Page.Keyboard.PressAsync("ArrowDown");
         }
 
         await _visitor.PressAsync("Save");
         await Assertions.Expect(Page.GetByText("Saved.")).ToBeVisibleAsync();
-        await _visitor.FollowAsync("Share");
+        await _visitor.PressAsync("Share");
         await _visitor.PressAsync("Create a share link");
         var link = await Page.GetByLabel("Share link", new() { Exact = true }).InputValueAsync();
         await using var stranger = await Visitor.OpenAsync(platform, device: device);
@@ -273,7 +280,7 @@ public sealed partial class PlayerTests(Platform platform) : IAsyncLifetime
         }
     }
 
-    private static Task<string> SourceAsync() =>
+    internal static Task<string> SourceAsync() =>
         Sources.ClipAsync(
             "web-player",
             "mp4",

@@ -42,6 +42,7 @@ public sealed class SchoolTests(Platform platform) : IAsyncDisposable
         await admin.Page.ReloadAsync();
         await WatchAsync(pupil);
 
+        await admin.PressAsync(De("Actions for {0}", "Größe; eins"));
         await admin.PressAsync(De("Remove {0}", "Größe; eins"));
         await pupil.VideoAsync("!video.paused");
         await admin.ConfirmAsync();
@@ -83,9 +84,11 @@ public sealed class SchoolTests(Platform platform) : IAsyncDisposable
 
         await admin.FollowAsync(De("Groups"));
         await page.ArrivesAsync("/groups");
-        await TypeAsync(admin, "Name of the new group", _class);
         await admin.PressAsync(De("Create group"));
+        await TypeAsync(admin, "Name of the new group", _class);
+        await admin.PressAsync(De("Create"));
         await page.ArrivesAsync("/groups/.+");
+        await admin.PressAsync(De("Add people"));
         var csv = $"Schüler;E-Mail\r\n\"Größe; eins\";{_pupilEmail}\r\nzwei;{Account.NewEmail()}\r\n";
         await page.GetByLabel(De("Or an Excel or CSV file")).SetInputFilesAsync(Payload("klasse.csv", Encoding.Latin1.GetBytes(csv)));
         await admin.PressAsync(De("Check the list"));
@@ -128,7 +131,7 @@ public sealed class SchoolTests(Platform platform) : IAsyncDisposable
         await owner.PressAsync(page.Locator(".add-to-playlist summary"));
         await (
             startsCourse
-                ? TypeAsync(owner, "Name of the new playlist", Course)
+                ? TypeAsync(owner, "Name of the new course", Course)
                 : page.Locator("select[name=playlist]").SelectOptionAsync(new SelectOptionValue { Index = 1 })
         );
         await InspectAsync(owner, "upload");
@@ -144,11 +147,12 @@ public sealed class SchoolTests(Platform platform) : IAsyncDisposable
         await page.GotoAsync("/playlists");
         await teacher.PressAsync(page.Locator("a[href$='/edit']").First);
         await page.ArrivesAsync("/playlists/.+/edit");
+        await teacher.PressAsync(De("Share"));
         foreach (var (name, role) in ((string, string)[])[(_class, "viewer"), (email, "editor")])
         {
             await TypeAsync(teacher, "Email address or group", name);
             await page.Locator("select[name=role]").SelectOptionAsync(role);
-            await teacher.PressAsync(De("Share"));
+            await teacher.PressAsync(De("Add"));
             await Expect(page.Locator(".audience-list")).ToContainTextAsync(name);
         }
 
@@ -162,7 +166,7 @@ public sealed class SchoolTests(Platform platform) : IAsyncDisposable
         await assistant.TypeAsync(page.Locator("caption-editor textarea"), "Jede Zelle hat eine Membran.");
         await assistant.PressAsync(De("Save"));
         await Expect(page.GetByText(De("Saved. Players get the change when they are loaded again."))).ToBeVisibleAsync();
-        await Expect(page.Locator("a[href$='tab=share']")).ToHaveCountAsync(0);
+        await Expect(page.Locator("#share")).ToHaveCountAsync(0);
         await InspectAsync(assistant, "captions");
         foreach (var tab in (string[])["", "chapters", "edit", "analytics"])
         {
@@ -178,7 +182,7 @@ public sealed class SchoolTests(Platform platform) : IAsyncDisposable
         await InspectAsync(pupil, "search");
         await page.GotoAsync("/");
         await Expect(page.Locator(".brand")).ToHaveAccessibleNameAsync(School);
-        await pupil.PressAsync(page.GetByRole(AriaRole.Link, new() { Name = Course }));
+        await pupil.FollowAsync(Course);
         await Expect(page.Locator(".entries .name")).ToHaveTextAsync(["Die Zelle", "Im Labor"]);
         await InspectAsync(pupil, "course");
         await pupil.FollowAsync(De("Play all"));

@@ -26,6 +26,32 @@ public sealed class ScreenReaderTests(Platform platform)
         Assert.Empty(visitor.Errors);
     }
 
+    [Fact]
+    public async Task A_dialog_and_a_menu_work_by_keyboard_and_return_the_focus()
+    {
+        using var owner = await Account.NewAsync(platform);
+        var course = (await owner.PostAsync("/api/v1/playlists", new { title = "Biology" })).GetProperty("id");
+        await using var visitor = await Visitor.OpenAsync(platform, owner, Device.Keyboard);
+        await visitor.Page.GotoAsync($"/playlists/{course}/edit");
+        var reader = await ScreenReader.StartAsync(visitor.Page);
+        await visitor.ReachAsync(visitor.Page.GetByText("Open the course"));
+
+        await reader.PressAsync("Tab", "button, Share", "has popup dialog");
+        await reader.PressAsync("Enter", "combobox, Visible to");
+        await reader.HasSaidAsync("dialog, Share");
+        Assert.Empty(await Axe.FindingsAsync(visitor.Page));
+        await reader.PressAsync("Escape", "button, Share");
+
+        await reader.PressAsync("Tab", "button, More actions");
+        await visitor.Page.Keyboard.PressAsync("Enter");
+        await visitor.ReachAsync(visitor.Page.Locator("#course-menu .danger"));
+        await reader.HasSaidAsync("button, Delete");
+        Assert.Empty(await Axe.FindingsAsync(visitor.Page));
+        await reader.PressAsync("Escape", "button, More actions");
+        await Expect(visitor.Page.Locator("#course-menu")).ToBeHiddenAsync();
+        Assert.Empty(visitor.Errors);
+    }
+
     /// <summary>Becomes two renditions and two audio tracks.</summary>
     internal static Task<string> SourceAsync() =>
         Sources.ClipAsync(

@@ -13,6 +13,7 @@ public sealed class SharedChannelTests(Platform platform)
         var channel = await account.PostAsync("/api/v1/channels", new { title = "Choir", visibility = "private" });
         await using var owner = await Visitor.OpenAsync(platform, account);
         await owner.Page.GotoAsync($"/channels/{channel.GetProperty("id")}");
+        await owner.Page.ClickAsync(".folded > summary");
         await owner.Page.GetByLabel("Time zone for titles").FillAsync("America/Chicago");
         await owner.PressAsync("Save");
         await owner.Page.GetByText("Saved.").First.WaitForAsync();
@@ -20,9 +21,12 @@ public sealed class SharedChannelTests(Platform platform)
             .Page.GetByLabel("Upload an image")
             .SetInputFilesAsync(await Sources.ClipAsync("poster", "png", Sources.Picture("1", 1), "", "-update 1"));
         await owner.Page.WaitForFunctionAsync("() => document.querySelector('.channel-poster img')?.naturalWidth > 0");
+        await owner.PressAsync("Share");
+        await owner.Page.GetByText("Note, password and expiry").ClickAsync();
         await owner.Page.GetByLabel("Password (optional)").FillAsync("green leaves");
         await owner.PressAsync("Create a share link");
         var link = await owner.Page.GetByLabel("Share link", new() { Exact = true }).InputValueAsync();
+        await owner.Page.Keyboard.PressAsync("Escape");
 
         await using var member = await Visitor.OpenAsync(platform);
         await member.Page.GotoAsync(link);
@@ -36,6 +40,7 @@ public sealed class SharedChannelTests(Platform platform)
         await BroadcastAsync("!video.muted", () => Task.CompletedTask);
 
         await KeepAsync(member, "channel-recordings");
+        await owner.PressAsync("Share");
         await owner.PressAsync("Revoke");
         await owner.ConfirmAsync();
         await member.Page.GetByText("This stream is unavailable").WaitForAsync();

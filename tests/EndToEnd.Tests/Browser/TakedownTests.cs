@@ -40,6 +40,7 @@ public sealed class TakedownTests(Platform platform)
             Assert.Equal((path, HttpStatusCode.NotFound), (path, await StatusAsync(path)));
         }
 
+        await member.PressAsync("More actions");
         await member.FollowAsync("Report");
         await member.TypeAsync(member.Page.GetByLabel("What is wrong with it?"), "It shows a password.");
         await member.PressAsync("Send the report");

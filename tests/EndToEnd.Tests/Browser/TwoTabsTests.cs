@@ -16,6 +16,13 @@ public sealed class TwoTabsTests(Platform platform)
             .map(field => `${field.name}=${field.type === 'checkbox' && !field.checked ? '' : field.value}`)
         """;
 
+    private const string Reveal = """
+        form => {
+            form.closest('details')?.setAttribute('open', '');
+            form.closest('dialog:not([open])')?.showModal();
+        }
+        """;
+
     [Fact]
     public async Task Every_form_saves_only_what_was_changed_in_it_and_asks_about_a_field_that_both_changed()
     {
@@ -67,6 +74,11 @@ public sealed class TwoTabsTests(Platform platform)
         {
             var names = (string[])["name", "accent_color", "front_page_text", "imprint_url", "privacy_url", "terms_url"];
             using var site = await platform.Admin.PatchAsJsonAsync("/api/v1/site", names.ToDictionary(name => name, _ => ""), Ct);
+            using var setup = await platform.Admin.PatchAsJsonAsync(
+                "/api/v1/site/setup",
+                new { registration = "open", keeps_progress = true },
+                Ct
+            );
             using var removed = await platform.Admin.DeleteAsync($"/api/v1/lti/platforms/{ids["lti"]}", Ct);
             await PutAsync(platform.Admin, "/api/v1/usage/default-quota", new { bytes = 0 });
             await Pool.IdleAsync(platform);
@@ -100,7 +112,7 @@ public sealed class TwoTabsTests(Platform platform)
         page.Dialog += (_, question) => _ = question.AcceptAsync();
 
         // The visitor chooses Unlisted and goes back to Public. A refresh brings two changes, one of them to a typed field.
-        await page.GotoAsync($"{path}/edit");
+        await page.GotoAsync($"{path}/edit?tab=details");
         await FillAsync(form, ["visibility=unlisted", "visibility=public", "title=Mine"]);
         await ChangeAsync(new { title = "Theirs", visibility = "private" });
         await page.EvaluateAsync("dispatchEvent(new Event('online'))");
@@ -254,7 +266,7 @@ public sealed class TwoTabsTests(Platform platform)
             {
                 await page.GotoAsync("about:blank");
                 await page.GotoAsync(expand(edited.Page));
-                await FormOf(page, expand(edited.Action)).EvaluateAsync("form => form.closest('details')?.setAttribute('open', '')");
+                await FormOf(page, expand(edited.Action)).EvaluateAsync(Reveal);
             }
         }
     }

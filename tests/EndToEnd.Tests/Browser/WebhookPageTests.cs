@@ -15,14 +15,18 @@ public sealed class WebhookPageTests(Platform platform)
         var page = owner.Page;
         await page.GotoAsync("/webhooks");
         await page.GetByText("No webhooks yet").WaitForAsync();
+        await owner.PressAsync("New webhook");
         await owner.TypeAsync(page.GetByLabel("Address"), receiver.Url());
         await owner.PressAsync("Create the webhook");
-        await page.Locator("dialog[open]").WaitForAsync();
+        await page.Locator("#keep[open]").WaitForAsync();
         await page.Keyboard.PressAsync("Escape");
         await owner.FollowAsync(receiver.Url());
 
         await owner.PressAsync("Send a test");
+        await page.WaitForURLAsync(url => url.Contains("delivery="));
+        var first = page.Url;
         await owner.PressAsync("Send again");
+        await page.WaitForURLAsync(url => url != first);
         var received = await receiver.WaitAsync(2);
         Assert.Equal(received[0].Text, received[1].Text);
         await Expect(page.Locator("[data-key=delivery]")).ToContainTextAsync("Delivered", new() { Timeout = Visitor.WithinMilliseconds });

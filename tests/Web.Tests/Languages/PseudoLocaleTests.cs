@@ -17,7 +17,8 @@ public sealed class PseudoLocaleTests(Site site) : IClassFixture<Site>
         """;
     private const string Lists = $$"""
         {"videos":[{{Video}}],"total":1,"jobs":[],"entries":[],"streams":[],"api_keys":[],"signing_keys":[],"logins":[],"playlists":[],
-         "imports":[],"webhooks":[]}
+         "imports":[],"courses":[{"id":"1","title":"東京","lessons":2,"finished":1,"new_lessons":1,"role":"editor","editable":true}],
+         "webhooks":[]}
         """;
 
     [Theory]
@@ -26,9 +27,10 @@ public sealed class PseudoLocaleTests(Site site) : IClassFixture<Site>
     [InlineData("/library?view=table", "videos")]
     [InlineData("/upload")]
     [InlineData("/imports", "imports")]
-    [InlineData("/playlists", "playlists")]
+    [InlineData("/courses", "courses")]
     [InlineData("/jobs", "jobs")]
-    [InlineData("/account", "api-keys", "signing-keys", "auth/logins")]
+    [InlineData("/account", "auth/logins")]
+    [InlineData("/developers", "api-keys", "signing-keys")]
     [InlineData("/web/join")]
     [InlineData("/watch/" + Fixtures.Id)]
     [InlineData("/embed/" + Fixtures.Id)]

@@ -63,6 +63,8 @@ public sealed class AudioDescriptionTests(Platform platform)
         Assert.Empty(await owner.InspectAsync("audio-description"));
         await owner.Page.SetViewportSizeAsync(375, 800);
         Assert.Empty(await owner.InspectAsync("audio-description-narrow"));
+        await owner.PressAsync(panel.Locator("dialog > [command=close]"));
+        Assert.Empty(await owner.InspectAsync("audio-description-list"));
 
         await owner.PressAsync(panel.Locator("li button").First);
         await owner.ConfirmAsync();
@@ -71,9 +73,15 @@ public sealed class AudioDescriptionTests(Platform platform)
 
         async Task SendAsync(int seconds, string language, string expected)
         {
+            if (!await panel.Locator("dialog").IsVisibleAsync())
+            {
+                await owner.PressAsync("Add audio description");
+            }
+
             await panel.GetByLabel("Audio file").SetInputFilesAsync(await MixAsync(seconds));
-            await panel.GetByLabel("Narrated in").FillAsync(language);
-            await owner.PressAsync("Add audio description");
+            await panel.GetByLabel("Narrated in").SelectOptionAsync("other");
+            await panel.GetByLabel("Language code").FillAsync(language);
+            await owner.PressAsync("Add");
             await panel.GetByText(expected).WaitForAsync();
             await panel.Locator("form progress").WaitForAsync(new() { State = WaitForSelectorState.Hidden });
         }
