@@ -1,7 +1,9 @@
 using Lifecycle.Contracts.Jobs;
+using Lifecycle.Store.Archiving;
 using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Versions;
 using Lifecycle.Store.Workers;
+using Processing.Worker.Archiving;
 using Processing.Worker.Captions;
 using Processing.Worker.Distribution;
 using Processing.Worker.Edge;
@@ -19,6 +21,7 @@ internal static class WorkerServices
         services
             .AddCaptionTasks()
             .AddSingleton<DescribeJobs>()
+            .AddSingleton<ArchiveJobs>()
             .AddSingleton<SourceDigest>()
             .AddSingleton<FinalizeTask>()
             .AddSingleton<BaseVersions>()
@@ -36,6 +39,7 @@ internal static class WorkerServices
             .Add<SubtitlesTask>(JobKind.Subtitles)
             .Add<TranscribeTask>(JobKind.Transcribe)
             .Add<DescribeTask>(JobKind.Describe)
+            .Add<ArchiveTask>(JobKind.Archive)
             .Covering(JobKind.All);
 
     public static IServiceCollection AddTestClip(this IServiceCollection services) =>

@@ -1,4 +1,5 @@
 using Lifecycle.Contracts;
+using Lifecycle.Store.Archiving;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Edge;
 using Lifecycle.Store.Messaging;
@@ -53,6 +54,8 @@ public static class StreamingApi
         builder.Services.AddSingleton<CaptionStore>().AddSingleton<CaptionFiles>();
         builder.Services.AddSingleton<SeekableEndpoints>().AddSingleton<WaitingRequests>();
         builder.Services.AddPeriodicService<ViewCounter>("view counts", TimeSpan.FromSeconds(5), (views, ct) => views.FlushAsync(ct));
+        builder.Services.AddSingleton<VideoUses>().AddSingleton<UseRecorder>();
+        builder.Services.AddPeriodicService<UseRecorder>("days of use", TimeSpan.FromSeconds(5), (uses, ct) => uses.FlushAsync(ct));
         builder.Services.AddVideoEvents<VideoCacheUpdater>();
         builder.Services.AddHostedService(services => services.GetRequiredService<VideoCacheUpdater>());
 

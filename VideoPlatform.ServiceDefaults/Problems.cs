@@ -121,6 +121,7 @@ public static class Problems
     public static readonly Problem UnknownInvitation = new("unknown-invitation", 404, "There is no such invitation.");
     public static readonly Problem UnknownGroup = new("unknown-group", 404, "There is no such group.");
     public static readonly Problem UnknownPlaylist = new("unknown-playlist", 404, "There is no such playlist.");
+    public static readonly Problem UnknownTrashEntry = new("unknown-trash-entry", 404, "This is not in the trash.");
     public static readonly Problem UnknownShareLink = new("unknown-share-link", 404, "This link is invalid, was revoked or has expired.");
     public static readonly Problem UnknownGrantee = new("unknown-grantee", 404, "There is no such person or group.");
     public static readonly Problem UnknownLink = new("unknown-link", 404, "This link is invalid, was already used or has expired.");
@@ -145,6 +146,9 @@ public static class Problems
     public static readonly Problem VideoTaken = new("video-taken", 409, "A file has already been uploaded for this video id.");
     public static readonly Problem EmailTaken = new("email-taken", 409, "An account with this email address already exists.");
     public static readonly Problem GroupNameTaken = new("group-name-taken", 409, "A group with this name already exists.");
+    public static readonly Problem NotRestorable = new("not-restorable", 409, "This cannot be restored now; see the detail.");
+    public static readonly Problem OnHold = new("on-hold", 409, "An admin's hold keeps this video. It cannot be deleted for good.");
+    public static readonly Problem AccountOpen = new("account-open", 409, "Only a deleted account can be erased. Delete it first.");
     public static readonly Problem GroupFull = new("group-full", 409, "The group cannot have more members and invitations.");
     public static readonly Problem UpgradeUnfinished = new(
         "upgrade-unfinished",

@@ -34,6 +34,9 @@ public sealed class JobKind(string name, TaskKind first = TaskKind.Finalize)
     /// <summary>Gives a version of an earlier release the timing that every browser plays (ADR 67).</summary>
     public static readonly JobKind Repair = new("repair", TaskKind.Plan) { IsIdle = true, SendsWebhooks = false };
 
+    /// <summary>Checks a video's file, and makes a version with only the smallest rendition (ADR 85).</summary>
+    public static readonly JobKind Archive = new("archive") { IsIdle = true, SendsWebhooks = false };
+
     /// <summary>The kinds above.</summary>
     public static readonly IReadOnlyList<JobKind> All =
     [

@@ -35,6 +35,10 @@ public sealed record Catalogue
 
     public OptimizationReport? Optimization { get; init; }
 
+    /// <summary>Whether the larger renditions were left out, until a viewer wants them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsArchived { get; init; }
+
     public StoredObject? Poster { get; init; }
 
     public Storyboard? Storyboard { get; init; }

@@ -3,10 +3,13 @@ namespace Lifecycle.Contracts.Videos;
 /// <summary>Why a READY video gets a new version. An edit cancels an unfinished one, unless that comes later in this list.</summary>
 public enum EditKind
 {
+    /// <summary>The same content with only its smallest rendition.</summary>
+    Archive,
+
     /// <summary>The same content in fewer bytes, made in idle time.</summary>
     Optimize,
 
-    /// <summary>The same frames with the timing that every browser plays.</summary>
+    /// <summary>The same frames with the timing that every browser plays, or the renditions that an archive lacks.</summary>
     Repair,
 
     /// <summary>The same part of the same file is encoded again.</summary>

@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Access;
+using Lifecycle.Store.Moderation;
 using Live.Api.Streams;
 using VideoPlatform.Accounts;
 
@@ -41,6 +42,7 @@ internal static class ChannelRoutes
             .Fails(409, $"The account has {ChannelStore.MaxPerOwner} channels.", Full);
         all.MapGet(Path, ListAsync)
             .Describe("ListChannels", "List the caller's channels")
+            .Query<string>("owner", "For admins: the channels of the account with this id or email address.")
             .Returns<ChannelsBody>(200, "All of them, newest first.", $$"""{"channels":[{{Example}}]}""");
 
         var own = all.MapGroup("").AddEndpointFilter(OwnerFilter.RequireAsync);
@@ -80,7 +82,7 @@ internal static class ChannelRoutes
             own.MapDelete(One, async (string channelId, ChannelStore store, CancellationToken ct) =>
                     await store.DeleteAsync(channelId, ct) is null ? NotFound() : Results.NoContent()
                 )
-                .Describe("DeleteChannel", "End the broadcast and delete the channel; its recordings stay")
+                .Describe("DeleteChannel", "End the broadcast and move the channel to the trash; its recordings stay")
                 .Returns(204, "It is deleted."),
         ];
         Array.ForEach(operations, each => each.Fails(404, "It does not exist, or belongs to another account.", Unknown));
@@ -107,13 +109,16 @@ internal static class ChannelRoutes
     private static async Task<IResult> ListAsync(
         HttpResponse http,
         Caller caller,
+        string? owner,
+        AccountNames names,
         ChannelStore store,
         ChannelBodies bodies,
         CancellationToken ct
     )
     {
         http.Headers.CacheControl = "no-store";
-        var channels = await (await store.ListAsync(caller.UserId, ct)).ToAsyncEnumerable().Select(bodies.OfAsync).ToListAsync(ct);
+        var ownerId = caller.OnlyOwner ?? await names.ResolveAsync(owner, ct) ?? caller.UserId;
+        var channels = await (await store.ListAsync(ownerId, ct)).ToAsyncEnumerable().Select(bodies.OfAsync).ToListAsync(ct);
         return PlainJson.Answer(new ChannelsBody(channels), ChannelBodyJson.Default.ChannelsBody, Json);
     }
 

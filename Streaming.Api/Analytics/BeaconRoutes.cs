@@ -34,6 +34,7 @@ internal static class BeaconRoutes
         VideoCache videos,
         PlaybackAccess access,
         BeaconBuffer buffer,
+        UseRecorder uses,
         CancellationToken ct
     )
     {
@@ -69,6 +70,8 @@ internal static class BeaconRoutes
         {
             return Problems.InvalidField.ToResult(Beacon.Rule);
         }
+
+        uses.Add(request, id, isPlayed: true);
 
         // A version that this replica does not know gets no row, because anyone can make one up.
         var served = found.Value?.From.Version ?? 1;

@@ -19,6 +19,9 @@ public static class HlsWriter
 
     private const string Independent = "#EXT-X-INDEPENDENT-SEGMENTS\n";
 
+    /// <summary>Our player then looks out for the next version. Others ignore it.</summary>
+    private const string Archived = "#EXT-X-SESSION-DATA:DATA-ID=\"videoplatform.archived\",VALUE=\"true\"\n";
+
     /// <summary>Apple's setting for closed captions finds a track by these.</summary>
     private const string SdhCharacteristics =
         "public.accessibility.transcribes-spoken-dialog,public.accessibility.describes-music-and-sound";
@@ -46,7 +49,7 @@ public static class HlsWriter
             query += query.Length == 0 ? "?early=1" : "&early=1";
         }
 
-        var text = new StringBuilder(Header + Independent);
+        var text = new StringBuilder(Header + Independent + (presentation.IsArchived ? Archived : ""));
         var group = audio.Count > 0 && audio.Count + video.Count > 1 ? ",AUDIO=\"audio\"" : "";
         foreach (var track in group.Length > 0 ? audio : [])
         {

@@ -39,6 +39,9 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
     /// <summary>Whether a broadcast is played from its beginning, even while its last segments are missing.</summary>
     public bool IsReplay { get; init; }
 
+    /// <summary>Whether a version with better renditions follows once it is played.</summary>
+    public bool IsArchived { get; init; }
+
     /// <summary>Set for Low-Latency HLS.</summary>
     public LiveEdge? Edge { get; init; }
 
@@ -64,6 +67,7 @@ public sealed record Presentation(PresentationKind Kind, int TargetSeconds, bool
         )
         {
             Prefix = catalogue.Version > 1 ? $"v{catalogue.Version}-" : "",
+            IsArchived = catalogue.IsArchived,
         };
 
         PresentedTrack Present(Track track) =>

@@ -43,6 +43,7 @@ public sealed class ServedVideo
             .. video.Captions.Select(track => new PresentedSubtitles(track, track.SegmentOf(catalogue.Version), catalogue.DurationSeconds)),
         ];
         PresentedSubtitles[] subtitles = [.. TextTracks.Where(each => !each.Track.IsDescriptions)];
+        IsArchived = catalogue.IsArchived;
         var presentation = Presentation.Of(catalogue) with { Subtitles = subtitles, HidesClosedCaptions = video.HidesClosedCaptions };
         if (!video.Resource.Visibility.NeedsToken())
         {
@@ -105,6 +106,8 @@ public sealed class ServedVideo
     public ServedFrom From { get; }
 
     public Extent Extent { get; }
+
+    public bool IsArchived { get; }
 
     public SourceRange Range { get; }
 

@@ -16,6 +16,7 @@ public sealed class VideoEndpoints(
     PlaybackAccess access,
     ObjectAnswer objects,
     ViewCounter views,
+    UseRecorder uses,
     CaptionFiles captions
 )
 {
@@ -28,23 +29,12 @@ public sealed class VideoEndpoints(
             .Describe("getDashManifest", "Get the DASH manifest of a video")
             .Reads(StreamingDocument.Token)
             .Returns<string>(200, "A static MPD over the segments of HLS.", mediaType: "application/dash+xml");
-        MapRead(
-            "/manifest/{track}",
-            (context, video, grant) =>
-                SendAsync(
-                    context,
-                    video,
-                    video.FindPlaylist(VersionedName.Parse(context.TrackName()).Rest, grant),
-                    grant,
-                    Problems.UnknownTrack
-                ),
-            IsEarly
-        );
+        MapRead("/manifest/{track}", SendPlaylistAsync, IsEarly);
         MapRead(
             "/segment/{segmentId}",
             (context, video, grant) =>
                 video.FindSegment(context.RouteValue("segmentId"), grant) is { } segment
-                    ? objects.SendAsync(context, segment, Caching.Immutable.For(grant))
+                    ? SendSegmentAsync(context, video, segment, grant)
                     : SendCaptionsAsync(context, video, grant),
             static _ => true
         );
@@ -123,12 +113,33 @@ public sealed class VideoEndpoints(
             return VideoCache.NotReady(VideoState.Failed).ExecuteAsync(context); // only players that have begun get its end
         }
 
-        if (HttpMethods.IsGet(context.Request.Method))
+        var videoId = Guid.ParseExact(context.RouteValue("videoId"), "D");
+        uses.Add(context.Request, videoId, isPlayed: false);
+        if (HttpMethods.IsGet(context.Request.Method) && !video.IsArchived) // our player polls that manifest
         {
-            views.Add(Guid.ParseExact(context.RouteValue("videoId"), "D"));
+            views.Add(videoId);
         }
 
         return SendAsync(context, video, manifest, grant, Problems.UnknownTrack, "The token's max_height excludes every rendition.");
+    }
+
+    /// <summary>An address of a rendition that an archiving has removed brings it back.</summary>
+    private Task SendPlaylistAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant)
+    {
+        var playlist = video.FindPlaylist(VersionedName.Parse(context.TrackName()).Rest, grant);
+        uses.Add(context.Request, Guid.ParseExact(context.RouteValue("videoId"), "D"), isPlayed: playlist is null);
+        return SendAsync(context, video, playlist, grant, Problems.UnknownTrack);
+    }
+
+    /// <summary>A player loads the first two segments before anyone presses Play, so only a later one ends an archiving.</summary>
+    private Task SendSegmentAsync(HttpContext context, ServedVideo video, ServedObject segment, PlaybackGrant? grant)
+    {
+        if (video.IsArchived && SegmentId.TryParse(context.RouteValue("segmentId"), out var id) && id.Index > 1)
+        {
+            uses.Add(context.Request, Guid.ParseExact(context.RouteValue("videoId"), "D"), isPlayed: true);
+        }
+
+        return objects.SendAsync(context, segment, Caching.Immutable.For(grant));
     }
 
     private async Task SendCaptionsAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant)

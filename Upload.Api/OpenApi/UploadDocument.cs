@@ -24,6 +24,8 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ["channelId"] = ("The channel's id.", Problems.UnknownChannel),
         ["streamId"] = ("The live stream's id.", Problems.UnknownStream),
         ["reportId"] = ("The report's id.", Problems.UnknownReport),
+        ["trashedId"] = ("The id that it had before its deletion.", Problems.UnknownTrashEntry),
+        ["fileNumber"] = ("The file's place in the hold's `files`, from 0.", Problems.UnknownVideo),
         ["playlistId"] = ("The playlist's id.", Problems.UnknownPlaylist),
         ["shareLinkId"] = ("The share link's id.", Problems.UnknownShareLink),
         ["userOrGroupId"] = ("The id of an account or a group, or of an offer in the list.", Problems.UnknownGrantee),

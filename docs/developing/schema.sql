@@ -42,6 +42,38 @@ begin
     return null;
 end $function$;
 
+CREATE OR REPLACE FUNCTION public.erase_from_audit_log(account uuid)
+ RETURNS text[]
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'public', 'pg_temp'
+AS $function$
+declare
+    mailboxes text[]; networks text[];
+begin
+    if exists (select from users where id = account and closed_at is null and left_at is null) then
+        raise 'Only a deleted account can be erased.';
+    end if;
+
+    mailboxes := array(
+        select mailbox_of(actor_email) from audit_log where actor_id = account and actor_email is not null
+        union select mailbox_of(details ->> 'email') from audit_log
+        where details ? 'email' and (resource_id = account::text or actor_id = account
+            and (action = 'offer.accept' or action = 'link.request' and details ->> 'kind' = 'email')));
+    mailboxes := array(select m from unnest(mailboxes) m where not exists (select from users where mailbox_of(email) = m));
+    networks := array(select distinct host(address) from audit_log where actor_id = account and address is not null);
+
+    update audit_log set actor_email = null, address = null,
+        details = case when action ~ '^(api_key|signing_key|playlist|channel)\.' then details - 'name'
+            when action in ('offer.accept', 'link.request') then details - 'email'
+            when action = 'video.report' then details - 'reason' else details end
+    where actor_id = account;
+    update audit_log set details = details - '{email,display_name,subject}'::text[],
+        address = case when actor_id is not null then address end
+    where resource_id = account::text or details ? 'email' and mailbox_of(details ->> 'email') = any(mailboxes);
+    return mailboxes || networks;
+end $function$;
+
 CREATE OR REPLACE FUNCTION public.fence_older_services()
  RETURNS void
  LANGUAGE plpgsql
@@ -132,7 +164,7 @@ CREATE OR REPLACE FUNCTION public.forget_completions()
 AS $function$
 begin
     if tg_table_name = 'grants' then
-        delete from completions c where playlist_id = old.playlist_id
+        delete from completions c where playlist_id = old.playlist_id and (spared_until > now()) is not true
             and not exists (select from course_members m where m.playlist_id = c.playlist_id and m.user_id = c.user_id);
     else
         delete from completions c where user_id = old.user_id
@@ -319,6 +351,69 @@ begin
     return null;
 end $function$;
 
+CREATE OR REPLACE FUNCTION public.move_to_trash(kind text, entry text, period interval, deleted_by uuid)
+ RETURNS void
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'public', 'pg_temp'
+AS $function$
+declare
+    key constant text := case kind when 'channel' then '$1' else '$1::uuid' end;
+    its constant text := format('%I = %s', kind || '_id', key);
+    own jsonb; courses uuid[];
+begin
+    execute format('select to_jsonb(t) from %I t where id = %s for update', kind || 's', key) into own using entry;
+    if own is null or period <= interval '0' then
+        return;
+    end if;
+
+    insert into trash (id, kind, owner_id, title, is_takedown, until)
+    values (entry, kind, (own ->> 'owner_id')::uuid, coalesce(own ->> 'title', own ->> 'name'),
+        ((own ->> 'owner_id')::uuid <> deleted_by) is true, now() + period);
+    insert into trashed_rows values (entry, kind || 's', null, own - 'playlist_id');
+
+    courses := array(select playlist_id from grants where kind = 'group' and group_id::text = entry and playlist_id is not null);
+    perform shelve(entry, 'grants', its, 'user_id'), shelve(entry, 'offers', its, 'created_by'), shelve(entry, 'lti_uses', its);
+
+    if kind = 'group' then
+        perform shelve(entry, 'group_members', its || ' and not by_sso and lapses_at is null', 'user_id');
+        perform shelve(entry, 'completions', format('playlist_id = any(%L::uuid[]) and not exists (
+            select from course_members m where m.playlist_id = t.playlist_id and m.user_id = t.user_id)', courses), 'user_id');
+        insert into trashed_rows select entry, 'lti_scores.link_id', null,
+            jsonb_build_object('id', s.id, 'link_id', l.id, 'group_id', s.group_id, 'playlist_id', l.playlist_id)
+        from lti_scores s join lti_links l on l.id = s.link_id where s.group_id = entry::uuid;
+        update lti_scores set link_id = null, lease_token = null where group_id = entry::uuid;
+        perform shelve(entry, 'lti_progress', 'score_id in (select id from lti_scores where group_id = $1::uuid)',
+            '(select i.user_id from lti_scores s join lti_identities i on i.id = s.identity_id where s.id = score_id)');
+        perform shelve(entry, 'lti_scores', its, '(select user_id from lti_identities where id = identity_id)');
+        perform shelve(entry, 'lti_courses', its);
+        return;
+    end if;
+
+    execute format('with links as (delete from share_links where %s returning *),
+        keys as (delete from signing_keys where id in (select id from links) returning *)
+        insert into trashed_rows select $1, ''signing_keys'', owner_id, to_jsonb(keys) from keys
+        union all select $1, ''share_links'', keys.owner_id, to_jsonb(links) from links join keys using (id)', its) using entry;
+
+    if kind = 'playlist' then
+        insert into trashed_rows select entry, 'lti_scores.link_id', null::uuid,
+            jsonb_build_object('id', s.id, 'link_id', l.id, 'group_id', s.group_id, 'playlist_id', l.playlist_id)
+        from lti_scores s join lti_links l on l.id = s.link_id where l.playlist_id = entry::uuid
+        union all select entry, 'channels.playlist_id', null, jsonb_build_object('channel_id', id, 'playlist_id', playlist_id)
+        from channels where playlist_id = entry::uuid;
+        perform shelve(entry, 'completions', its, 'user_id');
+        perform shelve(entry, 'completion_requests', its), shelve(entry, 'playlist_entries', its);
+    else
+        insert into trashed_rows select entry, 'streams.channel_id', null::uuid, jsonb_build_object('id', id, 'channel_id', channel_id)
+        from streams where channel_id = entry
+        union all select entry, 'channels.playlist_id', null, jsonb_build_object('channel_id', id, 'playlist_id', playlist_id)
+        from channels where id = entry and playlist_id is not null;
+        perform shelve(entry, 'restream_targets', its);
+    end if;
+
+    perform shelve(entry, 'lti_links', its);
+end $function$;
+
 CREATE OR REPLACE FUNCTION public.need_audio_correction()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -375,6 +470,35 @@ CREATE OR REPLACE FUNCTION public.refuse_older_release()
 AS $function$
 begin
     raise 'A newer release has upgraded this database. To go back, restore the backup from before that: docs/administering/upgrade.md';
+end $function$;
+
+CREATE OR REPLACE FUNCTION public.revoke_trashed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'public', 'pg_temp'
+AS $function$
+begin
+    delete from trashed_rows where user_id = new.id and source = 'offers';
+    if new.disabled_at is not null then
+        delete from trashed_rows where user_id = new.id and source in ('signing_keys', 'share_links');
+        update trashed_rows set data = data - 'key_salt'
+        where source = 'channels' and entry_id in (select id from trash where owner_id = new.id);
+        update trashed_rows set data = data - 'salt' where source = 'offers' and entry_id in (
+            select entry_id from trashed_rows where user_id = new.id and source = 'group_members' and data ->> 'role' = 'manager');
+    end if;
+    return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION public.shelve(entry text, source text, condition text, user_column text DEFAULT 'null'::text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+begin
+    execute format(
+        'with removed as (delete from %I t where %s returning t.*)
+        insert into trashed_rows select $1, $2, %s::uuid, to_jsonb(removed) from removed', source, condition, user_column)
+    using entry, source;
 end $function$;
 
 CREATE OR REPLACE FUNCTION public.suspect_copies()
@@ -702,6 +826,7 @@ create table completions (
     source_key text not null,
     played int4multirange not null,
     is_finished boolean not null,
+    spared_until timestamp with time zone,
     PRIMARY KEY (playlist_id, user_id, video_id)
 );
 CREATE INDEX completions_user ON completions USING btree (user_id);
@@ -1064,6 +1189,7 @@ create table lti_identities (
     user_id uuid not null,
     has_taught boolean not null,
     is_connected boolean not null default false,
+    launched_on date not null default CURRENT_DATE,
     PRIMARY KEY (id),
     UNIQUE (platform_id, subject)
 );
@@ -1361,6 +1487,21 @@ create table restream_targets (
 CREATE INDEX restream_targets_channel_id_idx ON restream_targets USING btree (channel_id);
 CREATE INDEX restream_targets_stream_id_idx ON restream_targets USING btree (stream_id);
 
+create table retention_warnings (
+    video_id uuid not null,
+    action text not null,
+    owner_id uuid,
+    due_on date not null,
+    tells_admins boolean not null,
+    created_at timestamp with time zone not null default now(),
+    mail_due timestamp with time zone default (now() + '00:01:00'::interval),
+    mail_attempts integer not null default 0,
+    PRIMARY KEY (video_id, action),
+    CHECK (action = ANY (ARRAY['archive'::text, 'trash'::text]))
+);
+CREATE INDEX retention_warnings_mail ON retention_warnings USING btree (mail_due) WHERE mail_due IS NOT NULL;
+CREATE INDEX retention_warnings_owner ON retention_warnings USING btree (owner_id);
+
 create table share_links (
     id uuid not null,
     playlist_id uuid,
@@ -1403,9 +1544,17 @@ create table site (
     registration text,
     has_tested_mail boolean not null default false,
     shows_checklist boolean not null default false,
+    trash_days integer not null default 1,
+    archive_months integer,
+    trash_months integer,
+    removes_lms_accounts boolean not null default false,
+    counts_use_since date not null default CURRENT_DATE,
     PRIMARY KEY (is_only),
+    CHECK (archive_months > 1),
     CHECK (is_only),
-    CHECK (registration = ANY (ARRAY['open'::text, 'invite'::text, 'closed'::text]))
+    CHECK (registration = ANY (ARRAY['open'::text, 'invite'::text, 'closed'::text])),
+    CHECK (trash_days >= 0 AND trash_days <= 365),
+    CHECK (trash_months > 1)
 );
 
 create table spoken_passages (
@@ -1577,6 +1726,29 @@ create table totals (
     CHECK (kind = ANY (ARRAY['jobs'::text, 'processed'::text, 'bytes'::text]))
 );
 
+create table trash (
+    id text not null,
+    kind text not null,
+    owner_id uuid,
+    title text not null,
+    is_takedown boolean not null,
+    deleted_at timestamp with time zone not null default now(),
+    until timestamp with time zone not null,
+    PRIMARY KEY (id),
+    CHECK (kind = ANY (ARRAY['playlist'::text, 'channel'::text, 'group'::text]))
+);
+CREATE INDEX trash_owner ON trash USING btree (owner_id);
+CREATE INDEX trash_until ON trash USING btree (until);
+
+create table trashed_rows (
+    entry_id text not null,
+    source text not null,
+    user_id uuid,
+    data jsonb not null
+);
+CREATE INDEX trashed_rows_entry ON trashed_rows USING btree (entry_id, source);
+CREATE INDEX trashed_rows_user ON trashed_rows USING btree (user_id);
+
 create table turns (
     owner text not null,
     served double precision not null,
@@ -1678,6 +1850,7 @@ create table users (
     verified_email text,
     language text,
     keeps_progress boolean not null default true,
+    left_at timestamp with time zone,
     PRIMARY KEY (id),
     CHECK (daily_quota >= 0),
     CHECK (role = ANY (ARRAY['viewer'::text, 'user'::text, 'admin'::text]))
@@ -1686,6 +1859,7 @@ CREATE INDEX users_closed ON users USING btree (closed_at) WHERE closed_at IS NO
 CREATE INDEX users_mailbox ON users USING btree (mailbox_of(email));
 CREATE INDEX users_unusual_email ON users USING btree (id) WHERE lower(email) <> mailbox_of(email);
 CREATE TRIGGER keep_mailboxes_unique BEFORE INSERT OR UPDATE OF email ON users FOR EACH ROW EXECUTE FUNCTION keep_mailboxes_unique();
+CREATE TRIGGER revoke_trashed AFTER UPDATE OF disabled_at, role ON users FOR EACH ROW WHEN (old.disabled_at IS NULL AND new.disabled_at IS NOT NULL OR old.role = 'admin'::text AND new.role <> 'admin'::text) EXECUTE FUNCTION revoke_trashed();
 CREATE UNIQUE INDEX users_email ON users USING btree (lower(email));
 
 create table video_history (
@@ -1740,6 +1914,14 @@ create table video_usage (
 CREATE INDEX video_usage_due ON video_usage USING btree (due) WHERE due IS NOT NULL;
 CREATE INDEX video_usage_exempt ON video_usage USING btree (owner_id) INCLUDE (exempt) WHERE exempt > 0 AND NOT is_deleted;
 CREATE TRIGGER total_usage AFTER INSERT OR DELETE OR UPDATE OF owner_id, is_deleted, source, renditions, outputs ON video_usage FOR EACH ROW EXECUTE FUNCTION total_usage();
+
+create table video_uses (
+    video_id uuid not null,
+    used_on date not null default CURRENT_DATE,
+    wakes boolean not null default false,
+    PRIMARY KEY (video_id)
+);
+CREATE INDEX video_uses_wakes ON video_uses USING btree (video_id) WHERE wakes;
 
 create table video_versions (
     video_id uuid not null,
@@ -1823,6 +2005,11 @@ create table videos (
     recording_losses text[],
     removes_older boolean not null default false,
     original_date timestamp with time zone,
+    is_archived boolean not null default false,
+    is_kept boolean not null default false,
+    hold_reason text,
+    hold_review_on date,
+    hold_owner_id uuid,
     PRIMARY KEY (id),
     CHECK (privacy = ANY (ARRAY['public'::text, 'unlisted'::text, 'internal'::text, 'private'::text])),
     CHECK (state = ANY (ARRAY['UPLOADING'::text, 'COMPLETING'::text, 'ABORTING'::text, 'UPLOADED'::text, 'PROCESSING'::text, 'READY'::text, 'FAILED'::text, 'DELETED'::text])),
@@ -1832,6 +2019,7 @@ CREATE CONSTRAINT TRIGGER forget_captions AFTER UPDATE OF state ON videos DEFERR
 CREATE CONSTRAINT TRIGGER forget_viewing AFTER UPDATE OF state ON videos DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.state = 'DELETED'::text) EXECUTE FUNCTION forget_viewing('id');
 CREATE INDEX videos_client ON videos USING btree (client, created_at) WHERE client IS NOT NULL;
 CREATE INDEX videos_edge ON videos USING btree (id) WHERE edge;
+CREATE INDEX videos_held ON videos USING btree (id) WHERE hold_reason IS NOT NULL;
 CREATE INDEX videos_owner ON videos USING btree (owner_id, id DESC);
 CREATE INDEX videos_owner_created ON videos USING btree (owner_id, created_at);
 CREATE INDEX videos_owner_uploading ON videos USING btree (owner_id) WHERE state = 'UPLOADING'::text;
@@ -2155,6 +2343,7 @@ alter table reports add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE C
 alter table restorable_videos add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table restream_targets add FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE;
 alter table restream_targets add FOREIGN KEY (stream_id) REFERENCES streams(id) ON DELETE CASCADE;
+alter table retention_warnings add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table share_links add FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE;
 alter table share_links add FOREIGN KEY (id) REFERENCES signing_keys(id) ON DELETE CASCADE;
 alter table share_links add FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE CASCADE;
@@ -2169,6 +2358,9 @@ alter table sweeps add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CA
 alter table task_runs add FOREIGN KEY (task_id) REFERENCES tasks(id) ON DELETE CASCADE;
 alter table tasks add FOREIGN KEY (job_id) REFERENCES jobs(id) ON DELETE CASCADE;
 alter table tasks add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
+alter table trash add FOREIGN KEY (owner_id) REFERENCES users(id) ON DELETE CASCADE;
+alter table trashed_rows add FOREIGN KEY (entry_id) REFERENCES trash(id) ON DELETE CASCADE;
+alter table trashed_rows add FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
 alter table upload_parts add FOREIGN KEY (session_id) REFERENCES upload_sessions(id) ON DELETE CASCADE;
 alter table upload_sessions add FOREIGN KEY (owner_id) REFERENCES users(id);
 alter table upload_sessions add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
@@ -2177,6 +2369,7 @@ alter table video_history add FOREIGN KEY (video_id) REFERENCES videos(id) ON DE
 alter table video_order add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table video_sources add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table video_usage add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
+alter table video_uses add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table video_versions add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table video_views add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table video_words add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;

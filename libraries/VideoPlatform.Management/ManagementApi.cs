@@ -3,6 +3,7 @@ using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Playback;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Analytics;
+using VideoPlatform.Management.Archiving;
 using VideoPlatform.Management.AudioDescriptions;
 using VideoPlatform.Management.Audit;
 using VideoPlatform.Management.Authors;
@@ -20,15 +21,19 @@ using VideoPlatform.Management.Lti;
 using VideoPlatform.Management.Moderation;
 using VideoPlatform.Management.Monitoring;
 using VideoPlatform.Management.Offers;
+using VideoPlatform.Management.PersonalData;
 using VideoPlatform.Management.Playback;
 using VideoPlatform.Management.Playlists;
 using VideoPlatform.Management.Progress;
+using VideoPlatform.Management.Retention;
 using VideoPlatform.Management.Setup;
 using VideoPlatform.Management.Sharing;
 using VideoPlatform.Management.Sso;
+using VideoPlatform.Management.Trash;
 using VideoPlatform.Management.Usage;
 using VideoPlatform.Management.Videos;
 using VideoPlatform.Management.Webhooks;
+using VideoPlatform.Management.YearEnd;
 
 namespace VideoPlatform.Management;
 
@@ -43,6 +48,7 @@ public static class ManagementApi
         services.AddGroups().AddOffers();
         services.AddLti();
         services.AddEditing();
+        services.AddTrash().AddArchiving().AddRetention().AddYearEnd().AddPersonalData();
         services.AddModeration().AddUsage().AddAudit().AddSite().AddSetup();
         services.AddSingleton<SharedVideos>().AddChapters().AddAuthors().AddLanguages().AddPlaylists().AddShareLinks().AddGrants();
         services.AddBodies(AccountJson.Default, VideoJson.Default, PlaybackBodyJson.Default, JobBodyJson.Default, WebhookBodyJson.Default);
@@ -92,6 +98,11 @@ public static class ManagementApi
         routes.MapProgress();
         routes.MapJobs();
         routes.MapModeration();
+        routes.MapTrash();
+        routes.MapArchiving();
+        routes.MapRetention();
+        routes.MapYearEnd();
+        routes.MapPersonalData();
         routes.MapUsage();
         routes.MapDownloads();
         routes.MapAnalytics();

@@ -4,6 +4,7 @@ using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Chunks;
 using Lifecycle.Store.Database;
 using Lifecycle.Store.Edge;
+using Lifecycle.Store.Live;
 using Lifecycle.Store.Messaging;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Playback;
@@ -97,6 +98,7 @@ public sealed class TestStore : IAsyncDisposable
             .AddVideoStore()
             .AddEdgeStore()
             .AddPlaybackStore()
+            .AddStreamStore()
             .AddTaskStore()
             .AddObjectCleanup()
             .AddWorkerStore();

@@ -41,4 +41,7 @@ public sealed record User(Guid Id, string Email, Role Role, int ApiKeyVersion)
     public DateTimeOffset CreatedAt { get; init; }
 
     public bool IsSuspended { get; init; }
+
+    /// <summary>Whether it only holds the content that a person has left to the admins.</summary>
+    public bool HasLeft => IsSuspended && Email == $"{Id}@former.invalid";
 }

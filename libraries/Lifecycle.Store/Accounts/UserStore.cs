@@ -67,7 +67,8 @@ public sealed class UserStore(LifecycleDatabase database)
     public async Task<IReadOnlyList<User>> ListAsync(string part, bool onlyDuplicates, Guid? below, int most, CancellationToken ct) =>
         await database.Source.ListAsync(
             $"""
-            select {Columns} from users where closed_at is null and ($1::uuid is null or id < $1) and {AddressSql.Matches("email", "$3")}
+            select {Columns} from users where closed_at is null and ($1::uuid is null or id < $1)
+                and ({AddressSql.Matches("email", "$3")} or id in (select user_id from lti_identities where subject = $3))
             {(onlyDuplicates ? $"and id = any(array({Duplicates}))" : "")}
             order by id desc limit $2
             """,

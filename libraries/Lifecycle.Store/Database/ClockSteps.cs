@@ -28,6 +28,7 @@ public sealed partial class ClockSteps(LifecycleDatabase database, ILogger<Clock
         ("rate_buckets", "seen_at"),
         ("sweeps", "due"),
         ("offers", "mail_due"),
+        ("retention_warnings", "mail_due"),
     ];
 
     public async Task PassAsync(CancellationToken ct)

@@ -8,6 +8,8 @@ public enum TableEvent
     Erasure,
     Transfer,
     Restore,
+    Export,
+    Forgetting,
 }
 
 public static class TableEvents
@@ -17,6 +19,9 @@ public static class TableEvents
         .Where(name => name.StartsWith("on_", StringComparison.Ordinal))
         .Order(StringComparer.Ordinal)
         .ToLookup(name => Enum.Parse<TableEvent>(name.Split('_', '/')[1], ignoreCase: true), typeof(TableEvent).Assembly.ReadSql);
+
+    /// <summary>In the order of their paths.</summary>
+    public static IEnumerable<string> StatementsOf(TableEvent what) => _statements[what];
 
     /// <summary>Runs all features' statements in the order of their paths. The caller has locked the account or the videos.</summary>
     public static async Task RaiseAsync(this NpgsqlConnection connection, TableEvent what, object?[] parameters, CancellationToken ct)

@@ -12,9 +12,9 @@ revoke update on audit_log from upload_api;
 -- Live streams: knows who calls, not their passwords, and changes no account.
 grant select (id, email, role, api_key_version, tier, daily_quota, created_at, closed_at, disabled_at) on users to live_api;
 grant select on logins, user_grants to live_api;
-grant select (registration) on site to live_api;
+grant select (registration, trash_days) on site to live_api;
 grant insert on audit_log to live_api, processing_worker;
-grant select on storage_quotas, account_usage, video_usage to live_api;
+grant select on storage_quotas, account_usage, video_usage, restorable_videos to live_api;
 grant select (video_id, kind, total_size) on upload_sessions to live_api;
 grant select, update (last_used_at) on api_keys to live_api;
 grant select, insert, update, delete on rate_buckets, streams, stream_steps, live_sessions, live_tracks, live_segments, live_recordings, outbox to live_api;
@@ -54,7 +54,7 @@ grant select (video_id, source_key, deleted_captions) on video_sources to stream
 grant select (id, owner_id, title, visibility, next_start_at, poster_at) on channels to streaming_api;
 grant select, insert, update, delete on live_viewers to streaming_api;
 grant select (job_id) on dead_letters to streaming_api;
-grant select, insert, update on video_views, viewing_days, viewing_batches to streaming_api;
+grant select, insert, update on video_views, video_uses, viewing_days, viewing_batches to streaming_api;
 grant select on captions to streaming_api;
 grant select (id, owner_id, public_key) on signing_keys to streaming_api;
 grant select on grantees, user_grants, granted_videos, linked_videos to streaming_api;
@@ -64,9 +64,10 @@ revoke execute on all functions in schema public from public;
 grant execute on function refuse_older_release to public;
 grant execute on function hold_playlists, want_segment to streaming_api;
 -- By name, so that the grants of 1.0.0 leave these in place.
-grant execute on function mailbox_of, add_hundredths, finishes, finishes_served to upload_api;
+grant execute on function add_hundredths, finishes, finishes_served to upload_api;
 grant execute on function is_unpublished, format_of to upload_api, live_api, processing_worker, streaming_api;
-grant execute on function use_feature to upload_api, live_api;
+grant execute on function erase_from_audit_log to upload_api;
+grant execute on function mailbox_of, use_feature, move_to_trash to upload_api, live_api;
 
 grant select, insert, delete on live_parts to processing_worker;
 grant select on live_parts to streaming_api;

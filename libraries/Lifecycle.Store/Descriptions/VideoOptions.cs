@@ -19,9 +19,9 @@ public sealed class VideoOptions
     /// <summary>The same for videos without an account, of which none can be private: no one could create a token for it.</summary>
     internal string OwnerlessVisibility => VisibilityNames.Of(DefaultVisibility).NeedsToken() ? "unlisted" : DefaultVisibility;
 
-    /// <summary>How long a deleted video can be restored. Its files stay until then. 0: they are deleted immediately.</summary>
+    /// <summary>How long the trash keeps what is deleted; 0: not at all. Null leaves it to the admins.</summary>
     [Range(0, 24 * 365, ErrorMessage = "Videos:UndoHours must be between 0 and 8760 (a year); 0 deletes immediately.")]
-    public double UndoHours { get; set; } = 24;
+    public double? UndoHours { get; set; }
 
     /// <summary>How long an admin can restore a video that was taken down. Its files stay until then.</summary>
     [Range(0, 3650, ErrorMessage = "Videos:TakedownDays must be between 0 and 3650; 0 deletes the files immediately.")]

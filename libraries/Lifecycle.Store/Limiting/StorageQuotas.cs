@@ -3,11 +3,19 @@ namespace Lifecycle.Store.Limiting;
 /// <summary>A change does not fit an account's storage quota. The message is for the client.</summary>
 public sealed class StorageQuotaException(string message) : Exception(message);
 
-/// <summary>Limits what an account stores: its videos, except deleted ones, and what its open uploads have announced.</summary>
+/// <summary>Limits what an account stores: its videos, what its open uploads have announced, and a trash beyond its quota.</summary>
 internal static class StorageQuotas
 {
     /// <summary>SQL: the owner of the default quota, and of videos without an account.</summary>
     public const string NoOwner = "'00000000-0000-0000-0000-000000000000'::uuid";
+
+    /// <summary>SQL: the bytes of account $1 that it could delete for good. They are only summed if they can be more than $2.</summary>
+    private const string Trashed = """
+        select coalesce(sum(u.source + u.renditions + u.outputs - u.exempt), 0)::bigint
+        from restorable_videos r join videos v on v.id = r.video_id join video_usage u on u.video_id = v.id
+        where v.owner_id = $1 and r.until > now() and v.taken_down_at is null and v.hold_reason is null
+            and (select sum(deleted) from account_usage where owner_id = $1) > $2
+        """;
 
     /// <summary>Checks the usage with the transaction's own changes. Must come last before the commit, because it takes a lock.</summary>
     /// <param name="spareBytes">What must still be free.</param>
@@ -37,8 +45,9 @@ internal static class StorageQuotas
 
         await connection.ExecuteAsync("select pg_advisory_xact_lock(hashtextextended($1, 0))", [$"storage of {owner}"], ct);
         var needed = await UsedAsync(connection, owner, ct) + spareBytes;
-        return needed <= quota
-            ? null
+        var trashed = await connection.ScalarAsync<long>(Trashed, [owner, quota], ct);
+        return needed + Math.Max(0, trashed - quota) <= quota ? null
+            : needed <= quota ? "The trash is larger than the account's quota, and the excess counts. Delete something from it for good."
             : $"The account would store at least {needed:N0} bytes; its quota is {quota:N0}. "
                 + "Delete videos or unfinished uploads, or ask an admin for more.";
     }

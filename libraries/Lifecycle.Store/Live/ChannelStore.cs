@@ -1,4 +1,5 @@
 using Lifecycle.Store.Playback;
+using Lifecycle.Store.Trash;
 using Lifecycle.Store.Videos;
 
 namespace Lifecycle.Store.Live;
@@ -32,9 +33,11 @@ public sealed record LiveChannel(
 }
 
 /// <summary>Keeps channels. A channel is locked before its broadcast, so a change and a push never overlap.</summary>
-public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates streams, GrantedRoles roles)
+public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates streams, GrantedRoles roles, TrashCan trash)
 {
     public const int MaxPerOwner = 20;
+
+    private const string EndedByOwner = "Ended by its owner.";
 
     private const string Settings = """
         title, visibility, latency, reconnect_seconds, slots, passthrough, is_rehearsal, playlist_id, next_start_at, time_zone,
@@ -154,12 +157,74 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
     }
 
     /// <summary>Ends the running broadcast, if there is one.</summary>
-    public Task<LiveChannel?> EndAsync(string id, CancellationToken ct) =>
-        EndAndCommitAsync(id, "channel.end", "update channels set refusal = null where id = $1", ct);
+    public async Task<LiveChannel?> EndAsync(string id, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        await LockAsync(transaction, id, ct);
+        await EndBroadcastAsync(transaction, id, EndedByOwner, ct);
+        return await CommitAsync(transaction, "channel.end", "update channels set refusal = null where id = $1", [id], ct);
+    }
 
-    /// <summary>Its broadcasts and their recordings stay.</summary>
-    public Task<LiveChannel?> DeleteAsync(string id, CancellationToken ct) =>
-        EndAndCommitAsync(id, "channel.delete", "delete from channels where id = $1", ct);
+    /// <summary>Moves it to the trash. Its broadcasts and their recordings stay.</summary>
+    public async Task<LiveChannel?> DeleteAsync(string id, CancellationToken ct)
+    {
+        var period = await trash.PeriodAsync(ct);
+        await using var transaction = await database.BeginAsync(ct);
+        await TrashCan.LockAsync(transaction, ct);
+        if (await LockAsync(transaction, id, ct) is not { } channel)
+        {
+            return null;
+        }
+
+        await EndBroadcastAsync(transaction, id, EndedByOwner, ct);
+        await TrashCan.PutAsync(transaction, "channel", id, period, ct);
+        await transaction.Connection.ExecuteAsync("delete from channels where id = $1", [id], ct);
+        await transaction.AuditAsync("channel.delete", id, [("name", channel.Settings.Title)], ct);
+        await transaction.CommitAsync(ct);
+        return channel;
+    }
+
+    /// <summary>
+    /// Gives an account's channels, with their broadcasts, to another. Keys and restream targets are the former owner's secrets, so the
+    /// channels get new keys, and send to no target until the new owner turns it on.
+    /// </summary>
+    /// <returns>The number of channels.</returns>
+    internal async Task<int> TransferAsync(LifecycleTransaction transaction, Guid from, Guid to, CancellationToken ct)
+    {
+        var ids = await transaction.Connection.ListAsync(
+            "update channels set owner_id = $2, key_salt = default where owner_id = $1 returning id",
+            [from, to],
+            row => row.GetString(0),
+            ct
+        );
+        foreach (var id in ids)
+        {
+            await EndBroadcastAsync(transaction, id, "The channel has a new owner.", ct);
+            await transaction.AuditAsync("channel.transfer", id, [("from", $"{from}"), ("to", $"{to}")], ct);
+        }
+
+        await transaction.Connection.ExecuteAsync(
+            """
+            with paused as (update restream_targets set is_enabled = false where channel_id = any($1))
+            update streams set owner_id = $2 where channel_id = any($1)
+            """,
+            [ids.ToArray(), to],
+            ct
+        );
+        return ids.Count;
+    }
+
+    /// <summary>Lets the members of a recording's channel and playlists watch it. It stays private.</summary>
+    public async Task PublishAsync(Guid videoId, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        const string Publish = "update streams set has_private_recording = false where video_id = $1 and has_private_recording";
+        if (await transaction.Connection.ExecuteAsync(Publish, [videoId], ct) > 0)
+        {
+            await transaction.AuditAsync("video.publish", videoId, ct);
+            await transaction.CommitAsync(ct);
+        }
+    }
 
     internal static Task<LiveChannel?> LockAsync(LifecycleTransaction transaction, string id, CancellationToken ct) =>
         transaction.Connection.FirstAsync($"select {Columns} from channels where id = $1 for no key update", [id], Map, ct);
@@ -211,14 +276,6 @@ public sealed class ChannelStore(LifecycleDatabase database, StreamUpdates strea
         {
             Settings = row.Map(rows => rows.GetRowParser<ChannelSettings>()),
         };
-
-    private async Task<LiveChannel?> EndAndCommitAsync(string id, string action, string sql, CancellationToken ct)
-    {
-        await using var transaction = await database.BeginAsync(ct);
-        await LockAsync(transaction, id, ct);
-        await EndBroadcastAsync(transaction, id, "Ended by its owner.", ct);
-        return await CommitAsync(transaction, action, sql, [id], ct);
-    }
 
     private async Task EndBroadcastAsync(LifecycleTransaction transaction, string id, string reason, CancellationToken ct)
     {

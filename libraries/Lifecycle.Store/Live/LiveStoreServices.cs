@@ -1,6 +1,7 @@
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Playback;
+using Lifecycle.Store.Trash;
 
 namespace Lifecycle.Store.Live;
 
@@ -21,6 +22,8 @@ public static class LiveStoreServices
     public static IServiceCollection AddStreamStore(this IServiceCollection services) =>
         services
             .AddLiveCatalogue()
+            .AddVideoIndex()
+            .AddStore<TrashCan>()
             .AddStore<StreamTransitions>()
             .AddStore<StreamStore>()
             .AddStore<StreamUpdates>()

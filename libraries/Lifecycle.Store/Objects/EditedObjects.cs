@@ -10,9 +10,10 @@ internal static class EditedObjects
 
     private const string IsAbandoned = $"(a.state = 'receiving' and a.created_at + {ReceivingTime} <= now())";
 
-    /// <summary>SQL: whether the video itself, or a job that can still run, reads source <c>s</c>.</summary>
+    /// <summary>SQL: whether the video itself or a job that can still run reads source <c>s</c>, or a hold keeps it.</summary>
     private const string IsRead = $"""
-        (exists (select from videos v where v.id = s.video_id and v.source_key is not distinct from s.source_key)
+        (exists (select from videos v where v.id = s.video_id
+                and (v.source_key is not distinct from s.source_key or to_jsonb(v) ->> 'hold_reason' is not null))
             or exists (select from jobs j where j.video_id = s.video_id and j.source_key is not distinct from s.source_key
                 and {ObjectReferences.KeepsResultsSql}))
         """;

@@ -15,7 +15,7 @@ public sealed class OptimizationJobs(LifecycleDatabase database)
 {
     /// <summary>SQL: whether the content of video <c>v</c> was never tried, and no repair or edit is unfinished or has failed.</summary>
     private const string IsUntried = $"""
-        v.state = 'READY' and not exists (
+        v.state = 'READY' and not v.is_archived and not exists (
             select from optimizations o where o.video_id = v.id and o.is_attempt and o.first_version = {SameContent.FirstVersionSql})
         and not exists (select from video_versions p where p.video_id = v.id and p.version = v.version and p.needs_repair)
         and not exists (select from jobs j where j.video_id = v.id and {PendingEdits.IsPendingSql})
@@ -35,6 +35,11 @@ public sealed class OptimizationJobs(LifecycleDatabase database)
         if (await VersionStore.CheckAsync(transaction, video, changesContent: false, ct) is not EditOutcome.Accepted and var refusal)
         {
             return refusal;
+        }
+
+        if (await transaction.Connection.ScalarAsync<bool>("select is_archived from videos where id = $1", [videoId], ct))
+        {
+            return EditOutcome.Archived;
         }
 
         var pending = await PendingEdits.FindAsync(transaction, videoId, ct);

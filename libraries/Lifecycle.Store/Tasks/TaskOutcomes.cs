@@ -131,7 +131,7 @@ public sealed partial class TaskOutcomes(
                         from (select $3::jsonb as catalogue) p),
                     replaced as (delete from early_segments where job_id = $6),
                     fulfilled as (delete from outlines where job_id = $6)
-                    update videos set version = $2 where id = $1
+                    update videos set version = $2, is_archived = $3::jsonb ? 'isArchived' where id = $1
                     """,
                     [task.VideoId, task.Version, version.Catalogue, version.Conformance, version.Media, task.JobId],
                     ct

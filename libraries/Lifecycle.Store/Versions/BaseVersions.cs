@@ -46,7 +46,8 @@ public sealed class BaseVersions(LifecycleDatabase database)
                 select version from (
                     select *, catalogue -> 'optimization' -> 'loudness' as loudness from video_versions p
                     where p.video_id = j.video_id and (p.version = $2 or p.played_until is not null) and {Covers("p", "j")}
-                        and {HasSameSamples}) p
+                        and {HasSameSamples}
+                        and (not p.catalogue ? 'isArchived' or (select is_archived from videos where id = p.video_id))) p
                 order by loudness is distinct from first_value(loudness) over (order by version desc), not {Covers("j", "p")},
                     p.range_start, p.range_end desc, version desc limit 1)
             where j.id = $1

@@ -16,7 +16,7 @@ internal static class VersionJobs
             select from jobs j where j.video_id = v.replaces and j.source_key = v.source_key and j.state <> 'cancelled'))
         """;
 
-    /// <summary>Starts a version in place of the pending one. A repair postpones that one, unless it is a failed optimisation.</summary>
+    /// <summary>Starts a version in place of the pending one. A repair postpones an edit instead.</summary>
     /// <param name="job">Gives the kind and the priority. Default: an ingest job.</param>
     /// <returns>Its job.</returns>
     public static async Task<Guid> StartAsync(
@@ -29,7 +29,7 @@ internal static class VersionJobs
     )
     {
         var waiting = kind == EditKind.Repair ? await PendingEdits.FindAsync(transaction, video.Id, ct) : null;
-        waiting = waiting is { Kind: EditKind.Optimize, IsOpen: false } ? null : waiting;
+        waiting = waiting is { Kind: EditKind.Archive or EditKind.Repair } or { Kind: EditKind.Optimize, IsOpen: false } ? null : waiting;
         await PendingEdits.DiscardAsync(transaction, video, edit => edit.JobId != waiting?.JobId, ct);
         await PendingEdits.MarkEditedAsync(transaction, video.Id, ct);
         var version = await transaction.Connection.ScalarAsync<int>(
@@ -40,7 +40,7 @@ internal static class VersionJobs
         job ??= new(JobKind.Ingest, 0);
         job = job with { Version = version, Edit = (kind, content) };
         var jobId = await JobStore.InsertAsync(transaction, video, JobTrigger.Created, job, ct);
-        if (kind is not (EditKind.Optimize or EditKind.Encode))
+        if (kind is not (EditKind.Archive or EditKind.Optimize or EditKind.Encode))
         {
             await BaseVersions.ChooseAsync(transaction, video, jobId, ct);
         }

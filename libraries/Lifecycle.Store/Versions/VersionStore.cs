@@ -21,6 +21,7 @@ public enum EditOutcome
 
     /// <summary>The served version is the optimised or repaired form of the requested one.</summary>
     Optimized,
+    Archived,
 }
 
 /// <summary>A version that is served, kept or being made.</summary>

@@ -1,3 +1,4 @@
+using Lifecycle.Store.Archiving;
 using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Jobs;
@@ -14,7 +15,10 @@ public sealed partial class VideoStore
     /// <summary>Rows that one pass of <see cref="EndUndoAsync"/> handles. The next pass continues.</summary>
     private const int Batch = 50;
 
-    private const string SelectRestorable = $"{Select} join restorable_videos r on r.video_id = v.id and r.until > now()";
+    /// <summary>SQL: whether video <c>v</c> can be restored by its row <c>r</c>. A hold outlasts the deadline.</summary>
+    internal const string IsRestorableSql = "(r.until > now() or v.hold_reason is not null)";
+
+    private const string SelectRestorable = $"{Select} join restorable_videos r on r.video_id = v.id and {IsRestorableSql}";
 
     /// <summary>Deletes the video permanently.</summary>
     public Task<TransitionOutcome> DeleteAsync(Guid videoId, CancellationToken ct) => DeleteAsync(videoId, TimeSpan.Zero, ct);
@@ -39,7 +43,7 @@ public sealed partial class VideoStore
         return TransitionOutcome.Moved;
     }
 
-    private static async Task DeleteAsync(LifecycleTransaction transaction, LockedVideo video, TimeSpan undo, CancellationToken ct)
+    internal static async Task DeleteAsync(LifecycleTransaction transaction, LockedVideo video, TimeSpan undo, CancellationToken ct)
     {
         var videoId = video.Id;
         await transaction.MoveAsync(video, VideoTrigger.Deleted, null, ct);
@@ -59,7 +63,8 @@ public sealed partial class VideoStore
             }
         }
 
-        if (undo > TimeSpan.Zero)
+        const string IsHeld = "select hold_reason is not null from videos where id = $1";
+        if (undo > TimeSpan.Zero || await transaction.Connection.ScalarAsync<bool>(IsHeld, [videoId], ct))
         {
             await transaction.Connection.ExecuteAsync(
                 "insert into restorable_videos (video_id, until) values ($1, now() + $2)",
@@ -101,9 +106,9 @@ public sealed partial class VideoStore
 
     public Task<long> CountRestorableAsync(Guid? ownerId, CancellationToken ct) =>
         database.Source.ScalarAsync<long>(
-            """
+            $"""
             select count(*) from restorable_videos r join videos v on v.id = r.video_id
-            where r.until > now() and ($1::uuid is null or v.owner_id = $1)
+            where {IsRestorableSql} and ($1::uuid is null or v.owner_id = $1)
             """,
             [ownerId],
             ct
@@ -120,9 +125,10 @@ public sealed partial class VideoStore
     {
         await using var transaction = await database.BeginAsync(ct);
         var connection = transaction.Connection;
+        const string Take = $"delete from restorable_videos r using videos v where v.id = $1 and r.video_id = $1 and {IsRestorableSql}";
         if (
             await transaction.LockVideoAsync(videoId, ct) is not { State: VideoState.Deleted } video
-            || await connection.ExecuteAsync("delete from restorable_videos where video_id = $1 and until > now()", [videoId], ct) == 0
+            || await connection.ExecuteAsync(Take, [videoId], ct) == 0
         )
         {
             return TransitionOutcome.Missing;
@@ -171,6 +177,7 @@ public sealed partial class VideoStore
             [videoId],
             ct
         );
+        await connection.ExecuteAsync(VideoUses.NoteSql, [videoId], ct);
         await transaction.AuditAsync("video.restore", videoId, ct);
         await transaction.EnforceStorageQuotaAsync(video.OwnerId, 0, ct);
         await transaction.CommitAsync(ct);
@@ -186,7 +193,7 @@ public sealed partial class VideoStore
             """
             with ended as materialized (
                 select v.id from restorable_videos r join videos v on v.id = r.video_id
-                where r.until <= now() order by r.until limit $1 for update of v skip locked)
+                where r.until <= now() and v.hold_reason is null order by r.until limit $1 for update of v skip locked)
             delete from restorable_videos r using ended where r.video_id = ended.id returning r.video_id
             """,
             [Batch],

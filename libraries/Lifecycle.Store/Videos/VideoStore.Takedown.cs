@@ -60,7 +60,10 @@ public sealed partial class VideoStore
         if (video is { State: VideoState.Deleted })
         {
             await transaction.Connection.ExecuteAsync(
-                "update restorable_videos set until = now() + $2 where video_id = $1",
+                """
+                update restorable_videos set until = case when $2 > interval '0' then greatest(until, now() + $2) else now() end
+                where video_id = $1
+                """,
                 [videoId, undo],
                 ct
             );

@@ -6,6 +6,7 @@ using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Edge;
+using Lifecycle.Store.Trash;
 using Lifecycle.Store.Versions;
 
 namespace Lifecycle.Store.Videos;
@@ -13,7 +14,7 @@ namespace Lifecycle.Store.Videos;
 public static class VideoStoreServices
 {
     public static IServiceCollection AddVideoStore(this IServiceCollection services) =>
-        services.AddLifecycleDatabase().AddStore<VideoStore>().AddVideoIndex();
+        services.AddLifecycleDatabase().AddStore<VideoStore>().AddVideoIndex().AddStore<TrashCan>();
 }
 
 /// <summary>A state change of a video, as shown to clients.</summary>
@@ -98,6 +99,14 @@ public sealed record VideoDetails(
 
     /// <summary>What a broadcast's recording lacks. Empty once its file was replaced.</summary>
     public IReadOnlyList<string> RecordingLosses { get; init; } = [];
+
+    /// <summary>Whether it is a recording that its channel keeps from the members of its playlists.</summary>
+    public bool IsUnpublished { get; init; }
+
+    public bool IsArchived { get; init; }
+
+    /// <summary>Whether its owner has exempted it from the retention rules.</summary>
+    public bool IsKept { get; init; }
 }
 
 public sealed partial class VideoStore(LifecycleDatabase database)
@@ -111,7 +120,8 @@ public sealed partial class VideoStore(LifecycleDatabase database)
         v.version, {ServedVersion.Columns}, {ServedRange.Columns}, v.source_key as replacement_key, {PosterStore.ShownSql} as poster,
         {VideoFile.Sql} as files, {IsPlayableSql} as is_playable, {IsSeekableSql} as is_seekable,
         {CaptionRows.TracksSql} as tracks, {CaptionRows.HasWithheldSql} as has_withheld_captions,
-        v.takedown_reason as takedown, v.taken_down_at,
+        v.takedown_reason as takedown, v.taken_down_at, v.is_archived, v.is_kept,
+        coalesce((select {AccessSql.IsUnpublished} from streams s where s.video_id = v.id), false) as is_unpublished,
         coalesce(case when v.source_key is null then v.recording_losses end, array[]::text[]) as recording_losses
         """;
 
@@ -119,6 +129,20 @@ public sealed partial class VideoStore(LifecycleDatabase database)
 
     public Task<VideoDetails?> FindAsync(Guid videoId, CancellationToken ct) =>
         database.Source.FirstAsync($"{Select} where v.id = $1 and v.state = any($2)", [videoId, VideoLifecycle.VisibleNames], Map, ct);
+
+    /// <summary>Lists an account's newest videos whose file has this name and size, and has not failed.</summary>
+    public Task<List<VideoDetails>> OfFileAsync(Guid ownerId, string name, long bytes, CancellationToken ct) =>
+        database.Source.ListAsync(
+            $"""
+            {Select} where v.id = any(array(
+                select id from videos where owner_id = $1 and source_bytes = $3 and normalize(file_name) = normalize($2)
+                    and state in ('UPLOADED', 'PROCESSING', 'READY') order by created_at desc limit 5))
+            order by v.created_at desc
+            """,
+            [ownerId, name, bytes],
+            Map,
+            ct
+        );
 
     /// <returns>Null if the video is not visible to clients.</returns>
     public async Task<VideoStatus?> StatusAsync(Guid videoId, CancellationToken ct) =>

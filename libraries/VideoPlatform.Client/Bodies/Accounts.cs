@@ -17,6 +17,9 @@ public sealed record Account(
     bool HasSso = false
 )
 {
+    /// <summary>Whether it only holds the content that a person has left to the admins.</summary>
+    public bool HasLeft { get; init; }
+
     [JsonIgnore]
     public bool IsViewer => Role == "viewer";
 

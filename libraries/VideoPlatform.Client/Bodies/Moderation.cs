@@ -17,7 +17,13 @@ public sealed record ReportInfo(
 
 public sealed record ReportList(IReadOnlyList<ReportInfo> Reports, string? Next);
 
-public sealed record TransferInfo(int Transferred, bool Complete);
+public sealed record TransferInfo(int Transferred, bool Complete)
+{
+    public int Playlists { get; init; }
+
+    /// <summary>The number of channels that were moved. They have new keys.</summary>
+    public int Channels { get; init; }
+}
 
 public sealed record BytesInfo(long Source, long Renditions, long Outputs, long Live, long Total, long Deleted, long Exempt = 0)
 {

@@ -60,6 +60,15 @@ public sealed record Video
 
     public TakedownInfo? Takedown { get; init; }
 
+    /// <summary>Whether it is a recording that the members of its channel and playlists cannot watch yet.</summary>
+    public bool? IsUnpublished { get; init; }
+
+    /// <summary>Whether it has only its smallest rendition, until it is played.</summary>
+    public bool? IsArchived { get; init; }
+
+    /// <summary>Whether it is exempt from the retention rules.</summary>
+    public bool? IsKept { get; init; }
+
     public OwnerInfo? Owner { get; init; }
     public AuthorInfo? Author { get; init; }
     public IReadOnlyList<ChapterInfo> Chapters { get; init; } = [];

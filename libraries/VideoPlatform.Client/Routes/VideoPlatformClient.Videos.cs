@@ -73,4 +73,12 @@ public sealed partial class VideoPlatformClient
 
     public Task ReportVideoAsync(Guid videoId, string reason, CancellationToken ct = default) =>
         RunAsync(new(Post, $"/api/v1/videos/{videoId}/reports", new { reason }), ct);
+
+    /// <summary>Lists the caller's newest videos whose file has this name and size.</summary>
+    public Task<IReadOnlyList<Video>> FindDuplicatesAsync(string filename, long size, CancellationToken ct = default) =>
+        ListAsync<Video>(new(Get, WithQuery("/api/v1/videos/duplicates", new { filename, size })), "videos", ct);
+
+    /// <summary>Lets the members of a private recording's channel and playlists watch it.</summary>
+    public Task PublishRecordingAsync(Guid videoId, CancellationToken ct = default) =>
+        RunAsync(new(Post, $"/api/v1/videos/{videoId}/publish"), ct);
 }

@@ -14,7 +14,8 @@ public sealed record PasswordRequest(string? OldPassword, string? NewPassword);
 
 public sealed record EmailRequest([property: Field(FieldSyntax.Trimmed)] string? Email, string? Password);
 
-public sealed record CloseRequest(string? Password);
+/// <param name="KeepContent">True leaves the videos, playlists and channels to the admins, and lets them go on playing.</param>
+public sealed record CloseRequest(string? Password, bool? KeepContent = null);
 
 /// <param name="Current">Whether this login made the request.</param>
 public sealed record LoginRow(Guid Id, string Client, bool Current, DateTimeOffset CreatedAt, DateTimeOffset ExpiresAt);

@@ -279,7 +279,7 @@ internal static class AccountRoutes
             ? await issuer.RefuseUnlessRecentAsync(caller, ct)
             : await check.RefuseAsync(user, request.Password, response, ct);
         return refusal is not null ? refusal
-            : await rights.CloseAsync(user.Id, ct) ? TypedResults.NoContent()
+            : await rights.CloseAsync(user.Id, ct, request.KeepContent == true) ? TypedResults.NoContent()
             : Problems.Forbidden.ToResult("The last admin account cannot be closed. Give another account the admin role first.");
     }
 

@@ -15,7 +15,9 @@ internal static class LaunchAccounts
             with owned as materialized (select state from videos where owner_id = $1 order by id for update)
             select password_hash = '' and role <> 'admin' and email like '%@lti.invalid'
                 and not exists (select from owned where state = any($2) or state = 'COMPLETING')
-                and not exists (select from channels where owner_id = $1)
+                and not exists (select from playlists where owner_id = $1) and not exists (select from channels where owner_id = $1)
+                and not exists (select from restorable_videos r join videos v on v.id = r.video_id where v.owner_id = $1)
+                and not exists (select from trash where owner_id = $1)
                 and not exists (select from streams where owner_id = $1)
             from users where id = $1
             """,

@@ -12,14 +12,17 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
     public static async Task<LockedAccount?> LockAsync(LifecycleTransaction transaction, Guid id, CancellationToken ct)
     {
         await transaction.Connection.ExecuteAsync("select from upload_tokens where owner_id = $1 order by id for update", [id], ct);
-        var admins = await transaction.Connection.ListAsync(
+        var admins = await LockAdminsAsync(transaction, ct);
+        return await UserStore.LockAsync(transaction, id, ct) is { } user ? new(transaction, user, admins) : null;
+    }
+
+    public static Task<List<Guid>> LockAdminsAsync(LifecycleTransaction transaction, CancellationToken ct) =>
+        transaction.Connection.ListAsync(
             "select id from users where role = 'admin' and disabled_at is null order by id for no key update",
             [],
             row => row.GetGuid(0),
             ct
         );
-        return await UserStore.LockAsync(transaction, id, ct) is { } user ? new(transaction, user, admins) : null;
-    }
 
     /// <summary>If two admins remove each other, the second is no longer an admin when it gets the locks.</summary>
     public bool IsAnotherAdmin(Guid callerId) => callerId != user.Id && admins.Contains(callerId);
@@ -80,9 +83,17 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
         await ExecuteAsync("update users set password_hash = '' where id = $1", ct);
     }
 
-    public async Task CloseAsync(CancellationToken ct)
+    /// <param name="keepsContent">Whether a suspended account without a name stays, which holds the content for the admins.</param>
+    public async Task CloseAsync(CancellationToken ct, bool keepsContent = false)
     {
-        await transaction.AuditAsync("user.delete", user.Id, [("email", user.Email)], ct);
+        const string OwnsContent = """
+            select exists (select from videos where owner_id = $1 and state <> 'DELETED') or exists (select from trash where owner_id = $1)
+                or exists (select from videos v join restorable_videos r on r.video_id = v.id where owner_id = $1)
+                or exists (select from playlists where owner_id = $1) or exists (select from channels where owner_id = $1)
+                or exists (select from streams where owner_id = $1 and not exists (select from videos where id = video_id))
+            """;
+        keepsContent = keepsContent && await transaction.Connection.ScalarAsync<bool>(OwnsContent, [user.Id], ct);
+        await transaction.AuditAsync("user.delete", user.Id, [("email", user.Email), ("keep_content", keepsContent ? "true" : null)], ct);
         await EvictAsync(ct);
         await transaction.Connection.RaiseAsync(TableEvent.Closure, [user.Id], ct);
         await ExecuteAsync(AddressSql.WithdrawTwinOffers, ct);
@@ -90,9 +101,12 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
             $"""
             with withdrawn as (delete from offers o where {AddressSql.Same("o.email", "$2")}
                 and lower($2) = (select verified_email from users where id = $1))
-            update users set closed_at = now(), role = 'user', email = id || '@closed.invalid', verified_email = null where id = $1
+            update users set role = 'user', verified_email = null, display_name = null, language = null,
+                closed_at = case when not $3 then now() end, left_at = case when $3 then now() end,
+                email = id || case when $3 then '@former.invalid' else '@closed.invalid' end
+            where id = $1
             """,
-            [user.Id, user.Email],
+            [user.Id, user.Email, keepsContent],
             ct
         );
     }

@@ -12,6 +12,9 @@ public enum UserChangeOutcome
 
     /// <summary>Admins cannot demote, suspend or delete themselves, and the caller must still be an admin.</summary>
     NotAllowed,
+
+    /// <summary>The account only holds the content of a person who has left.</summary>
+    HasLeft,
 }
 
 /// <summary>Changes roles, and suspends and closes accounts. One admin who is not suspended always remains.</summary>
@@ -27,6 +30,11 @@ public sealed class UserRights(LifecycleDatabase database, UserStore users)
         if (await LockedAccount.LockAsync(transaction, id, ct) is not { } account)
         {
             return UserChangeOutcome.Missing;
+        }
+
+        if (account.User.HasLeft && (change.Role is not null || change.IsSuspended == false))
+        {
+            return UserChangeOutcome.HasLeft;
         }
 
         var changesRights = (change.Role ?? account.User.Role) != account.User.Role || change.IsSuspended == !account.User.IsSuspended;
@@ -112,14 +120,14 @@ public sealed class UserRights(LifecycleDatabase database, UserStore users)
     /// Closes an account. Its credentials stop working, its address becomes free, and <see cref="ClosedAccounts"/> removes what it owns.
     /// </summary>
     /// <returns>False if it is the last admin.</returns>
-    public async Task<bool> CloseAsync(Guid id, CancellationToken ct) =>
-        await CloseAsync(id, account => !account.IsLastAdmin, ct) != UserChangeOutcome.NotAllowed;
+    public async Task<bool> CloseAsync(Guid id, CancellationToken ct, bool keepsContent = false) =>
+        await CloseAsync(id, account => !account.IsLastAdmin, keepsContent, ct) != UserChangeOutcome.NotAllowed;
 
     /// <summary>Closes an account on behalf of an admin.</summary>
-    public Task<UserChangeOutcome> DeleteAsync(Guid callerId, Guid id, CancellationToken ct) =>
-        CloseAsync(id, account => account.IsAnotherAdmin(callerId), ct);
+    public Task<UserChangeOutcome> DeleteAsync(Guid callerId, Guid id, CancellationToken ct, bool keepsContent = false) =>
+        CloseAsync(id, account => account.IsAnotherAdmin(callerId), keepsContent, ct);
 
-    private async Task<UserChangeOutcome> CloseAsync(Guid id, Func<LockedAccount, bool> isAllowed, CancellationToken ct)
+    private async Task<UserChangeOutcome> CloseAsync(Guid id, Func<LockedAccount, bool> isAllowed, bool keepsContent, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         if (await LockedAccount.LockAsync(transaction, id, ct) is not { } account)
@@ -132,7 +140,7 @@ public sealed class UserRights(LifecycleDatabase database, UserStore users)
             return UserChangeOutcome.NotAllowed;
         }
 
-        await account.CloseAsync(ct);
+        await account.CloseAsync(ct, keepsContent);
         await transaction.CommitAsync(ct);
         return UserChangeOutcome.Changed;
     }

@@ -11,6 +11,7 @@ namespace VideoPlatform.Management.Accounts;
 /// <param name="Disabled">Whether the account is suspended.</param>
 /// <param name="HasPassword">Lists omit it.</param>
 /// <param name="HasSso">Whether an identity of the provider signs in to the account. Lists omit it.</param>
+/// <param name="HasLeft">True if it only holds the content that a person has left to the admins. Otherwise absent.</param>
 public sealed record UserBody(
     Guid Id,
     string Email,
@@ -23,7 +24,8 @@ public sealed record UserBody(
     DateTimeOffset? QuotaResetsAt,
     bool Disabled,
     bool? HasPassword,
-    bool? HasSso
+    bool? HasSso,
+    bool? HasLeft
 )
 {
     public static UserBody Of(User user, QuotaUse? use = null, SignInMethods? methods = null) =>
@@ -39,7 +41,8 @@ public sealed record UserBody(
             use?.ResetsAt,
             user.IsSuspended,
             methods?.HasPassword,
-            methods?.HasIdentity
+            methods?.HasIdentity,
+            user.HasLeft ? true : null
         );
 }
 
@@ -78,7 +81,7 @@ internal static class UserRoutes
             .MapGet("/", ListAsync)
             .Describe("listUsers", "List all accounts")
             .Reads(Parameters.Paging)
-            .Query<string>("q", "A part of the email address.")
+            .Query<string>("q", "A part of the email address, or the whole id that a learning platform has for the person.")
             .Query<bool>("duplicates", "`true` lists only accounts whose address another account has in another spelling.")
             .Returns<UsersBody>(200, "A page of accounts.")
             .WithExample(
@@ -102,6 +105,7 @@ internal static class UserRoutes
         users
             .MapDelete("/{userId}", DeleteAsync)
             .Describe("deleteUser", "Delete an account and everything it owns")
+            .Query<bool>("keep_content", "`true` keeps its videos, playlists and channels playing, until an admin transfers them.")
             .Returns(204, "The account can no longer sign in. Its videos, uploads and streams are deleted in the background.");
         users
             .MapPost("/{userId}/reset-link", CreateResetLinkAsync)
@@ -189,6 +193,7 @@ internal static class UserRoutes
 
     private static async Task<IResult> DeleteAsync(
         string userId,
+        [Microsoft.AspNetCore.Mvc.FromQuery(Name = "keep_content")] bool? keepContent,
         Caller caller,
         UserRights rights,
         BarredStreams streams,
@@ -196,7 +201,7 @@ internal static class UserRoutes
     )
     {
         var outcome = Guid.TryParseExact(userId, "D", out var id)
-            ? await rights.DeleteAsync(caller.UserId, id, ct)
+            ? await rights.DeleteAsync(caller.UserId, id, ct, keepContent == true)
             : UserChangeOutcome.Missing;
         await streams.PassAsync(ct);
         return RefusalOf(outcome) ?? Results.NoContent();
@@ -227,6 +232,7 @@ internal static class UserRoutes
             UserChangeOutcome.NotAllowed => Problems.Forbidden.ToResult(
                 "Admins cannot demote, suspend or delete themselves. Ask another admin."
             ),
+            UserChangeOutcome.HasLeft => Problems.Forbidden.ToResult("This account only holds content. Transfer that, or delete it."),
             _ => Problems.UnknownUser.ToResult(),
         };
 

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Archiving;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Playback;
 using VideoPlatform.Management.Limiting;
@@ -35,6 +36,8 @@ internal static class DownloadRoutes
             .Describe("downloadVideo", "Download an MP4 with the best rendition and all audio tracks")
             .Query("token", "A playback token, for a private video.")
             .Query<int>("max_height", "The largest rendition, by its shorter side. 0 gives the audio alone.")
+            .Query("quality", "`full` refuses an archived video with 409 and `Retry-After`, and has its renditions made again.", ["full"])
+            .Note("The file of an archived video has the smallest rendition, and its name ends with `(reduced quality).mp4`.")
             .ReturnsFile("video/mp4")
             .Fails(Problems.InvalidField, Problems.Forbidden, Problems.NotReady, Problems.UnknownTrack, Problems.RangeNotSatisfiable);
     }
@@ -57,14 +60,19 @@ internal static class DownloadRoutes
             name += MediaSignatures.ExtensionOf(head);
         }
 
-        return new FileDownload(new ObjectReadStream(objects, video.SourceKey, bytes), AnyContent, DownloadNames.Of(name), tag);
+        return new FileDownload(new ObjectReadStream(objects, video.SourceKey, bytes), AnyContent, DownloadNames.Of(name), tag)
+        {
+            VideoId = video.Id,
+        };
     }
 
     private static async Task<IResult> Mp4Async(
         string videoId,
         [Microsoft.AspNetCore.Mvc.FromQuery(Name = "max_height")] int? maxHeight,
+        string? quality,
         HttpContext context,
         Caller? caller,
+        VideoUses uses,
         VideoStore videos,
         PlaybackAccess access,
         GrantedRoles roles,
@@ -100,6 +108,17 @@ internal static class DownloadRoutes
         }
 
         var catalogue = JsonSerializer.Deserialize(json, MediaJson.Default.Catalogue)!;
+        if (quality is not (null or "" or "full"))
+        {
+            return Problems.InvalidField.ToResult("quality must be full, or be left out.");
+        }
+
+        if (catalogue.IsArchived && quality == "full")
+        {
+            await (VideoUses.IsCrawler(context.Request.Headers.UserAgent) ? Task.CompletedTask : uses.NoteAsync(id, isPlayed: true, ct));
+            return Problems.NotReady.ToResult("The video is archived, and its full quality is being made. Try again soon.", 30);
+        }
+
         var best = catalogue.Video.FirstOrDefault(each =>
             viewer.Grant?.Allows(each.Width, each.Height) != false && Math.Min(each.Width, each.Height) <= (maxHeight ?? int.MaxValue)
         );
@@ -113,9 +132,12 @@ internal static class DownloadRoutes
             ? new FileDownload(
                 new ObjectReadStream(objects, file.Header, file.Chunks),
                 best is null ? "audio/mp4" : "video/mp4",
-                DownloadNames.Of(video.Title, ".mp4"),
+                DownloadNames.Of(video.Title, catalogue.IsArchived && best is not null ? " (reduced quality).mp4" : ".mp4"),
                 file.Tag
             )
+            {
+                VideoId = id,
+            }
             : FileDownload.Busy;
     }
 }

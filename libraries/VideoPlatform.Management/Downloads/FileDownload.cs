@@ -1,3 +1,4 @@
+using Lifecycle.Store.Archiving;
 using Microsoft.Net.Http.Headers;
 using VideoPlatform.Management.Limiting;
 
@@ -14,6 +15,9 @@ internal sealed class FileDownload(Stream content, string contentType, string? n
 
     public string CacheControl { get; init; } = "private, no-cache";
 
+    /// <summary>The video whose use this is.</summary>
+    public Guid? VideoId { get; init; }
+
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         using var place = httpContext.RequestServices.GetRequiredService<DownloadConcurrencyLimit>().TryEnter(ClientKey.Of(httpContext));
@@ -23,7 +27,12 @@ internal sealed class FileDownload(Stream content, string contentType, string? n
             return;
         }
 
-        var response = httpContext.Response;
+        var (request, response) = (httpContext.Request, httpContext.Response);
+        if (VideoId is { } used && HttpMethods.IsGet(request.Method) && !VideoUses.IsCrawler(request.Headers.UserAgent))
+        {
+            await httpContext.RequestServices.GetRequiredService<VideoUses>().NoteAsync(used, isPlayed: false, httpContext.RequestAborted);
+        }
+
         response.Headers.CacheControl = CacheControl;
         await TypedResults
             .Stream(content, contentType, name, changedAt, new($"\"{tag}\""), enableRangeProcessing: true)

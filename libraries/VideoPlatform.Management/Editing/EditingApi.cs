@@ -22,6 +22,7 @@ public static class EditingApi
             EditOutcome.Optimized => Problems.EditConflict.ToResult(
                 "The current version is the optimised or repaired form of the same file and trim, so there is nothing to restore."
             ),
+            EditOutcome.Archived => Problems.EditConflict.ToResult("The video is archived. Bring back its full quality first."),
             EditOutcome.OutsideSource => Problems.InvalidField.ToResult(
                 $"start and end must leave at least {VersionStore.MinTrimmedSeconds} s of the file."
             ),

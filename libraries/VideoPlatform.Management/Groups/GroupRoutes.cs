@@ -49,7 +49,7 @@ internal static class GroupRoutes
             .Fails(Problems.GroupNameTaken);
         admin
             .MapDelete("/{groupId}", DeleteAsync)
-            .Describe("deleteGroup", "Delete a group")
+            .Describe("deleteGroup", "Move a group to the trash")
             .Returns(204, "Its members lose what was shared with it. Their accounts stay.");
     }
 

@@ -1,3 +1,5 @@
+using Lifecycle.Store.Trash;
+
 namespace VideoPlatform.Management.Groups;
 
 /// <param name="Role">The reader's role, or null if the reader is no member.</param>
@@ -31,7 +33,7 @@ public enum GroupOutcome
 }
 
 /// <summary>Stores the groups. Names are unique regardless of case.</summary>
-public sealed class GroupStore(LifecycleDatabase database)
+public sealed class GroupStore(LifecycleDatabase database, TrashCan trash)
 {
     private const string Select = """
         select g.id, g.name, m.role, (select count(*)::integer from group_members where group_id = g.id) as member_count,
@@ -61,16 +63,33 @@ public sealed class GroupStore(LifecycleDatabase database)
     public Task<GroupOutcome> RenameAsync(Guid id, string name, CancellationToken ct) =>
         ChangeAsync("group.update", "update groups set name = $2 where id = $1 returning name", [id, name], ct);
 
-    /// <summary>Also deletes its memberships, offers and grants.</summary>
-    public Task<GroupOutcome> DeleteAsync(Guid id, CancellationToken ct) =>
-        ChangeAsync("group.delete", "delete from groups where id = $1 returning name", [id], ct);
+    /// <summary>Moves it to the trash, with its memberships, offers and grants.</summary>
+    public async Task<GroupOutcome> DeleteAsync(Guid id, CancellationToken ct)
+    {
+        var period = await trash.PeriodAsync(ct);
+        await using var transaction = await database.BeginAsync(ct);
+        await TrashCan.LockAsync(transaction, ct);
+        await TrashCan.PutAsync(transaction, "group", id, period, ct);
+        return await ChangeAsync(transaction, "group.delete", "delete from groups where id = $1 returning name", [id], ct);
+    }
 
     private static Group Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<Group>());
 
-    /// <param name="parameters">The first is the group's id.</param>
     private async Task<GroupOutcome> ChangeAsync(string action, string sql, object[] parameters, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
+        return await ChangeAsync(transaction, action, sql, parameters, ct);
+    }
+
+    /// <param name="parameters">The first is the group's id.</param>
+    private static async Task<GroupOutcome> ChangeAsync(
+        LifecycleTransaction transaction,
+        string action,
+        string sql,
+        object[] parameters,
+        CancellationToken ct
+    )
+    {
         try
         {
             if (await transaction.Connection.ScalarAsync<string>(sql, parameters, ct) is not { } name)

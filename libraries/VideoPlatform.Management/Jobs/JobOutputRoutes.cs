@@ -70,6 +70,7 @@ internal static class JobOutputRoutes
         var saveAs = name is null ? $"{job.Id}{Path.GetExtension(file.Name)}" : null;
         return new FileDownload(new ObjectReadStream(objects, file.Key, file.Bytes), file.ContentType, saveAs, file.Sha256, job.FinishedAt)
         {
+            VideoId = job.VideoId,
             CacheControl = "private, max-age=31536000, immutable", // a job's output never changes
         };
     }

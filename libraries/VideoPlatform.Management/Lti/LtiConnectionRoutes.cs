@@ -81,11 +81,11 @@ internal static class LtiConnectionRoutes
         }
 
         // The videos move first, so that an interrupted request can be repeated.
-        int? moved;
+        TransferBody? moved;
         do
         {
             moved = await transfers.MoveBatchAsync(session.User.Id, userId, ct);
-        } while (moved == VideoTransfers.Batch);
+        } while (moved is { Complete: false });
 
         return moved is not null && await identities.ConnectAsync(session, code, ct) ? Results.NoContent() : refusal;
     }

@@ -138,6 +138,14 @@ public sealed class LtiPlatforms(LifecycleDatabase database)
         }
 
         await connection.ExecuteAsync("delete from groups where id in (select group_id from lti_courses where platform_id = $1)", [id], ct);
+        await connection.ExecuteAsync(
+            """
+            delete from trash
+            where id in (select entry_id from trashed_rows where source = 'lti_courses' and data ->> 'platform_id' = $1)
+            """,
+            [$"{id}"],
+            ct
+        );
         await connection.ExecuteAsync("delete from lti_platforms where id = $1", [id], ct);
         await transaction.AuditAsync("lti_platform.delete", id, [("name", name)], ct);
         await transaction.CommitAsync(ct);

@@ -1,3 +1,5 @@
+using Lifecycle.Store.Moderation;
+using VideoPlatform.Management.Requests;
 using VideoPlatform.Management.Sharing;
 
 namespace VideoPlatform.Management.Lti;
@@ -26,6 +28,7 @@ internal static class LtiUseRoutes
                 .Describe($"listLtiUses{suffix}", "List the courses that link to your videos, playlists and channels")
                 .Query("state", "Only those in this state.", _states)
                 .Query<string>("course", "Only those with this `course_id`.")
+                .Query("owner", "For admins: the uses of the account with this id or email address.")
                 .Reads(Parameters.Paging)
                 .Returns<LtiUsesBody>(200, "A page of uses.", Sample),
             group
@@ -41,7 +44,10 @@ internal static class LtiUseRoutes
 
     private static async Task<IResult> ListAsync(
         Caller? caller,
+        HttpResponse response,
         LtiUses uses,
+        AccountNames names,
+        string? owner,
         string? state,
         string? course,
         string? after,
@@ -65,7 +71,8 @@ internal static class LtiUseRoutes
             return Problems.InvalidField.ToResult("course must be the course_id of a use.");
         }
 
-        var (shown, next) = page.Cut(await uses.ListAsync(caller!.UserId, state, courseId, page.Below, page.Asked, ct), use => use.Id);
+        var ownerId = await names.OwnerAsync(caller!, owner, response, ct) ?? caller!.UserId;
+        var (shown, next) = page.Cut(await uses.ListAsync(ownerId, state, courseId, page.Below, page.Asked, ct), use => use.Id);
         return PlainJson.Answer(new LtiUsesBody(shown, next), LtiJson.Default.LtiUsesBody);
     }
 

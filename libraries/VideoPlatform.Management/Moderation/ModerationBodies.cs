@@ -40,7 +40,9 @@ public sealed record TransferRequest(string? To);
 
 /// <param name="Transferred">The number of videos that this request moved.</param>
 /// <param name="Complete">False if the request must be repeated for the remaining videos.</param>
-public sealed record TransferBody(int Transferred, bool Complete);
+/// <param name="Playlists">The number of playlists that it moved.</param>
+/// <param name="Channels">The number of channels that it moved. They have new keys.</param>
+public sealed record TransferBody(int Transferred, bool Complete, int Playlists, int Channels);
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,

@@ -37,10 +37,10 @@ internal static class ModerationRoutes
             .Returns(204, "The stream is no longer served. Its owner finds the reason in its `takedown`.");
         admins
             .MapPost("/users/{userId}/transfer", TransferAsync)
-            .Describe("transferVideos", "Give all videos of an account to another account")
-            .Note("Addresses stay the same. Playback tokens of the former owner stop working.")
+            .Describe("transferVideos", "Give an account's videos, playlists, channels and trash to another account")
+            .Note("Addresses, grants and LMS links stay. The former owner's tokens, share links and channel keys stop working.")
             .Takes<TransferRequest>("""{"to":"archive@example.com"}""")
-            .Returns<TransferBody>(200, "What was moved.", """{"transferred":12,"complete":true}""")
+            .Returns<TransferBody>(200, "What was moved.", """{"transferred":12,"complete":true,"playlists":2,"channels":1}""")
             .Fails(Problems.StorageQuotaExceeded);
         routes.MapReports();
     }
@@ -107,7 +107,7 @@ internal static class ModerationRoutes
 
         var to = await names.ResolveAsync(request.To, ct) ?? from;
         var began = time.GetTimestamp();
-        TransferBody done = new(0, Complete: false);
+        TransferBody done = new(0, Complete: false, 0, 0);
         while (!done.Complete && time.GetElapsedTime(began) < _transferFor)
         {
             if (to == from || await transfers.MoveBatchAsync(from, to, ct) is not { } moved)
@@ -117,7 +117,12 @@ internal static class ModerationRoutes
                     : Problems.InvalidField.ToResult("to must name another account that is neither suspended nor a viewer.");
             }
 
-            done = new(done.Transferred + moved, moved < VideoTransfers.Batch);
+            done = new(
+                done.Transferred + moved.Transferred,
+                moved.Complete,
+                done.Playlists + moved.Playlists,
+                done.Channels + moved.Channels
+            );
         }
 
         return PlainJson.Answer(done, ModerationJson.Default.TransferBody);

@@ -1,19 +1,21 @@
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Limiting;
+using Lifecycle.Store.Live;
 using VideoPlatform.Management.Accounts;
 using VideoPlatform.Management.Playlists;
+using VideoPlatform.Management.Trash;
 
 namespace VideoPlatform.Management.Moderation;
 
-/// <summary>Gives an account's videos to another account, including deleted ones that can be restored.</summary>
-public sealed class VideoTransfers(LifecycleDatabase database)
+/// <summary>Gives an account's videos, playlists, channels and trash to another account.</summary>
+public sealed class VideoTransfers(LifecycleDatabase database, ChannelStore channels)
 {
     /// <summary>Videos per transaction. Their rows are locked meanwhile.</summary>
     public const int Batch = 200;
 
-    /// <returns>The number of videos moved, or null if the owner was deleted or the recipient cannot own videos.</returns>
+    /// <returns>What was moved, or null if the owner was deleted or the recipient cannot own videos.</returns>
     /// <exception cref="StorageQuotaException">The recipient has no room for all videos, including those of later batches.</exception>
-    public async Task<int?> MoveBatchAsync(Guid from, Guid to, CancellationToken ct)
+    public async Task<TransferBody?> MoveBatchAsync(Guid from, Guid to, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         var connection = transaction.Connection;
@@ -31,6 +33,9 @@ public sealed class VideoTransfers(LifecycleDatabase database)
             return null;
         }
 
+        // Broadcasts move before the videos are listed, so that no recording is made for the former owner afterwards.
+        var movedChannels = await channels.TransferAsync(transaction, from, to, ct);
+        await TrashStore.TransferAsync(transaction, from, to, ct);
         var videos = await connection.ListAsync(
             """
             select id, state <> 'DELETED' from videos v
@@ -41,17 +46,13 @@ public sealed class VideoTransfers(LifecycleDatabase database)
             row => (Id: row.GetGuid(0), IsVisible: row.GetBoolean(1)),
             ct
         );
-        if (videos.Count < Batch)
-        {
-            await PlaylistStore.TransferAsync(transaction, from, to, ct);
-        }
-
-        if (videos.Count == 0)
-        {
-            await transaction.CommitAsync(ct);
-            return 0;
-        }
-
+        var isLast = videos.Count < Batch;
+        TransferBody moved = new(
+            videos.Count,
+            isLast,
+            isLast ? await PlaylistStore.TransferAsync(transaction, from, to, ct) : 0,
+            movedChannels
+        );
         Guid[] ids = [.. videos.Select(video => video.Id)];
         await connection.ExecuteAsync("update videos set owner_id = $2 where id = any($1)", [ids, to], ct);
         await connection.RaiseAsync(TableEvent.Transfer, [ids, to, from], ct);
@@ -61,8 +62,12 @@ public sealed class VideoTransfers(LifecycleDatabase database)
             await transaction.AuditAsync("video.transfer", video.Id, [("from", $"{from}"), ("to", $"{to}")], ct);
         }
 
-        await transaction.EnforceStorageQuotaAsync(to, videos.Count < Batch ? 0 : await StorageQuotas.UsedAsync(connection, from, ct), ct);
+        if (videos.Count > 0)
+        {
+            await transaction.EnforceStorageQuotaAsync(to, isLast ? 0 : await StorageQuotas.UsedAsync(connection, from, ct), ct);
+        }
+
         await transaction.CommitAsync(ct);
-        return videos.Count;
+        return moved;
     }
 }

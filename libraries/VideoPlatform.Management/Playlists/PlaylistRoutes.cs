@@ -1,4 +1,6 @@
+using Lifecycle.Store.Moderation;
 using Lifecycle.Store.Playlists;
+using VideoPlatform.Management.Requests;
 using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Playlists;
@@ -32,6 +34,7 @@ internal static class PlaylistRoutes
         own.MapGet("/", ListAsync)
             .Describe("listPlaylists", "List the account's playlists")
             .Query("scope", "Default: `own`. `editable` adds those of which the account is an editor.", ["own", "editable"])
+            .Query("owner", "For admins: the playlists of the account with this id or email address.")
             .Reads(Parameters.Paging)
             .Returns<PlaylistsBody>(200, "A page of playlists.", $$"""{"playlists":[{{BodyExample}}]}""");
         own.MapGet("/{playlistId}", GetAsync)
@@ -42,7 +45,7 @@ internal static class PlaylistRoutes
             .Takes<PlaylistRequest>("""{"visibility":"unlisted"}""")
             .Returns<PlaylistBody>(200, "The playlist.", BodyExample);
         own.MapDelete("/{playlistId}", DeleteAsync)
-            .Describe("deletePlaylist", "Delete a playlist and revoke its share links")
+            .Describe("deletePlaylist", "Move a playlist to the trash, with its grants and share links")
             .Returns(204, "Deleted. Its videos stay.");
         own.MapPost("/{playlistId}/videos", PlaceAsync)
             .Describe("placePlaylistVideos", "Add videos to a playlist, or move them")
@@ -64,7 +67,9 @@ internal static class PlaylistRoutes
 
     private static async Task<IResult> ListAsync(
         [AsParameters] OwnPlaylists own,
+        AccountNames names,
         string? scope,
+        string? owner,
         string? after,
         int? limit,
         CancellationToken ct
@@ -80,10 +85,11 @@ internal static class PlaylistRoutes
             return Problems.InvalidField.ToResult("scope must be own or editable.");
         }
 
+        var ownerId = await names.OwnerAsync(own.Caller, owner, own.Request.HttpContext.Response, ct) ?? own.Caller.UserId;
         var found =
             scope == "editable"
-                ? await own.Store.ListEditableAsync(own.Caller.UserId, page.Below, page.Asked, ct)
-                : await own.Store.ListAsync(own.Caller.UserId, null, page.Below, page.Asked, ct);
+                ? await own.Store.ListEditableAsync(ownerId, page.Below, page.Asked, ct)
+                : await own.Store.ListAsync(ownerId, null, page.Below, page.Asked, ct);
         var (shown, next) = page.Cut(found, each => each.Id);
         var editor = Caller.PrincipalOf(own.Caller) with { Role = GrantRole.Editor };
         PlaylistsBody body = new([.. shown.Select(playlist => PlaylistBody.Of(playlist, editor, own.Request))], next);

@@ -1,11 +1,12 @@
 using Lifecycle.Contracts.Webhooks;
 using Lifecycle.Store.Playlists;
+using Lifecycle.Store.Trash;
 using Lifecycle.Store.Webhooks;
 
 namespace VideoPlatform.Management.Playlists;
 
 /// <summary>Keeps playlists. A playlist's row is locked after accounts and videos.</summary>
-public sealed class PlaylistStore(LifecycleDatabase database)
+public sealed class PlaylistStore(LifecycleDatabase database, TrashCan trash)
 {
     /// <summary>$1 is the names of the visible states. The offset makes Postgres read each video by its id.</summary>
     private const string Select = """
@@ -96,11 +97,14 @@ public sealed class PlaylistStore(LifecycleDatabase database)
         return await SaveAsync(transaction, id, caller, change, isNew: false, ct);
     }
 
-    /// <summary>Deletes a playlist and revokes its share links. Its videos stay.</summary>
+    /// <summary>Moves a playlist to the trash, with its grants and links. Its videos stay.</summary>
     public async Task DeleteAsync(VideoPlaylist playlist, CancellationToken ct)
     {
+        var period = await trash.PeriodAsync(ct);
         await using var transaction = await database.BeginAsync(ct);
+        await TrashCan.LockAsync(transaction, ct);
         await transaction.LockAccountAsync(playlist.OwnerId, ct); // no link is created meanwhile
+        await TrashCan.PutAsync(transaction, "playlist", playlist.Id, period, ct);
         await transaction.Connection.ExecuteAsync(
             "delete from signing_keys where id in (select id from share_links where playlist_id = $1)",
             [playlist.Id],
@@ -108,23 +112,29 @@ public sealed class PlaylistStore(LifecycleDatabase database)
         );
         if (await transaction.Connection.ExecuteAsync("delete from playlists where id = $1", [playlist.Id], ct) > 0)
         {
-            await transaction.AuditAsync("playlist.delete", playlist.Id, ct);
+            await transaction.AuditAsync("playlist.delete", playlist.Id, [("name", playlist.Title)], ct);
             await NotifyAsync(transaction, WebhookEvents.PlaylistDeleted, playlist, ct);
             await transaction.CommitAsync(ct);
         }
     }
 
     /// <summary>Lets playlists follow their videos to another account, and revokes the former owner's share links.</summary>
-    internal static Task TransferAsync(LifecycleTransaction transaction, Guid from, Guid to, CancellationToken ct) =>
+    internal static Task<int> TransferAsync(LifecycleTransaction transaction, Guid from, Guid to, CancellationToken ct) =>
         transaction.Connection.ExecuteAsync(
             """
-            with revoked as (delete from signing_keys k using share_links s where s.id = k.id and k.owner_id = $1 and s.channel_id is null),
-            detached as (update channels set playlist_id = null where owner_id = $1 and playlist_id is not null)
+            with revoked as (delete from signing_keys k using share_links s where s.id = k.id and k.owner_id = $1)
             update playlists set owner_id = $2 where owner_id = $1
             """,
             [from, to],
             ct
         );
+
+    /// <summary>For webhooks, a playlist that is back from the trash is a new one.</summary>
+    internal static async Task RestoredAsync(LifecycleTransaction transaction, Guid id, CancellationToken ct)
+    {
+        var playlist = await transaction.Connection.FirstAsync($"{Select} where l.id = $2", [VideoLifecycle.VisibleNames, id], Map, ct);
+        await NotifyAsync(transaction, WebhookEvents.PlaylistCreated, playlist!, ct);
+    }
 
     private static async Task<PlaylistOutcome> SaveAsync(
         LifecycleTransaction transaction,

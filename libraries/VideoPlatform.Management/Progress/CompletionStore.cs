@@ -48,6 +48,11 @@ public sealed class CompletionStore(LifecycleDatabase database)
         await using var transaction = await database.BeginAsync(ct);
         if (await transaction.Connection.ExecuteAsync("delete from completion_requests where playlist_id = $1", [playlistId], ct) > 0)
         {
+            await transaction.Connection.ExecuteAsync(
+                "delete from trashed_rows where source = 'completions' and data ->> 'playlist_id' = $1",
+                [$"{playlistId}"],
+                ct
+            );
             await transaction.AuditAsync("playlist.stop_completion", playlistId, ct);
             await transaction.CommitAsync(ct);
         }
@@ -135,6 +140,7 @@ public sealed class CompletionStore(LifecycleDatabase database)
             """
             delete from completions c
             where not exists (select from course_members m where m.playlist_id = c.playlist_id and m.user_id = c.user_id)
+                and (spared_until > now()) is not true
             """,
             [],
             ct

@@ -106,7 +106,13 @@ public sealed class GrantStore(LifecycleDatabase database)
     internal static async Task<bool> RevokeAsync(LifecycleTransaction transaction, GrantTarget target, Guid granteeId, CancellationToken ct)
     {
         var column = await transaction.Connection.FirstAsync(
-            $"delete from grants where {target.Column} = $1 and coalesce(user_id, group_id) = $2 returning user_id",
+            $"""
+            with revoked as (delete from grants where {target.Column} = $1 and coalesce(user_id, group_id) = $2 returning user_id),
+            trashed as ( -- with its group
+                delete from trashed_rows
+                where entry_id = $2::text and source = 'grants' and data ->> '{target.Column}' = $1::text returning user_id)
+            table revoked union all table trashed
+            """,
             [target.Key, granteeId],
             row => row.IsDBNull(0) ? "group_id" : "user_id",
             ct

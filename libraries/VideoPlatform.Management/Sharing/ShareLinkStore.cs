@@ -122,8 +122,16 @@ public sealed class ShareLinkStore(LifecycleDatabase database)
     public async Task<bool> RevokeAsync(Guid id, Guid? ownerId, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
-        var deleted = await transaction.Connection.ExecuteAsync(
-            "delete from signing_keys k using share_links s where s.id = k.id and k.id = $1 and ($2::uuid is null or k.owner_id = $2)",
+        var deleted = await transaction.Connection.ScalarAsync<int>(
+            """
+            with revoked as (
+                delete from signing_keys k using share_links s
+                where s.id = k.id and k.id = $1 and ($2::uuid is null or k.owner_id = $2) returning 1),
+            trashed as (
+                delete from trashed_rows
+                where source = 'signing_keys' and data ->> 'id' = $1::text and ($2 is null or user_id = $2) returning 1)
+            table revoked union all table trashed
+            """,
             [id, ownerId],
             ct
         );

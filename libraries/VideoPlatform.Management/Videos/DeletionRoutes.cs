@@ -1,5 +1,5 @@
-using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Moderation;
+using Lifecycle.Store.Trash;
 
 namespace VideoPlatform.Management.Videos;
 
@@ -22,7 +22,7 @@ internal static class DeletionRoutes
             .MapDelete("/{videoId}", DeleteAsync)
             .Describe("deleteVideo", "Delete a video and everything made from it")
             .Note("If an admin deletes another account's video, only an admin can restore it.")
-            .Returns(204, "Deleted. Caches drop it within 60 s. It can be restored for `Videos:UndoHours`, by default 24 hours.");
+            .Returns(204, "Deleted. Caches drop it within 60 s. It can be restored for as long as it is in the trash.");
         videos
             .MapPost("/{videoId}/restore", RestoreAsync)
             .Describe("restoreVideo", "Undo the deletion of a video")
@@ -70,10 +70,10 @@ internal static class DeletionRoutes
         ManagedVideo managed,
         Caller caller,
         VideoStore videos,
-        IOptions<VideoOptions> options,
+        TrashCan trash,
         CancellationToken ct
     ) =>
-        (managed.Video, TimeSpan.FromHours(options.Value.UndoHours)) is var (video, undo)
+        (managed.Video, await trash.PeriodAsync(ct)) is var (video, undo)
         && (
             video.OwnerId is null || video.OwnerId == caller.UserId
                 ? await videos.DeleteAsync(video.Id, undo, ct) == TransitionOutcome.Moved

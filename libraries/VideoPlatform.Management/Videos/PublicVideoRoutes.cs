@@ -56,6 +56,9 @@ public sealed record PublicVideoBody(
     /// <summary>True if the caller is its owner. Otherwise absent, and in lists.</summary>
     public bool? Owned { get; init; }
 
+    /// <summary>True while it has only its smallest rendition. Otherwise absent.</summary>
+    public bool? IsArchived { get; init; }
+
     internal static PublicVideoBody Of(VideoBody video) =>
         new(
             video.Id,
@@ -76,6 +79,7 @@ public sealed record PublicVideoBody(
             video.Seekable
         )
         {
+            IsArchived = video.IsArchived,
             Captions = video.Captions,
             Descriptions = video.Descriptions,
             OriginalDate = video.OriginalDate,

@@ -125,6 +125,15 @@ public sealed record VideoBody(
     /// <summary>Only of a video that an admin has taken down or deleted.</summary>
     public Takedown? Takedown { get; init; }
 
+    /// <summary>True for a recording that the members of its channel and playlists cannot watch yet. Otherwise absent.</summary>
+    public bool? IsUnpublished { get; init; }
+
+    /// <summary>True while it has only its smallest rendition. Otherwise absent.</summary>
+    public bool? IsArchived { get; init; }
+
+    /// <summary>True if its owner has exempted it from the retention rules. Otherwise absent.</summary>
+    public bool? IsKept { get; init; }
+
     /// <summary>Only in an admin's list.</summary>
     public AccountName? Owner { get; init; }
 
@@ -191,6 +200,9 @@ public sealed record VideoBody(
             Downloads = [.. video.Files.Select(file => DownloadBody.Of(file, request))],
             DeletedAt = video.State == VideoState.Deleted ? video.UpdatedAt : null,
             Takedown = video.Takedown,
+            IsUnpublished = video.IsUnpublished ? true : null,
+            IsArchived = video.IsArchived ? true : null,
+            IsKept = video.IsKept ? true : null,
         }.With(source);
     }
 

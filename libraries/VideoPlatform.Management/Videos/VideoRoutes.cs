@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Edge;
+using Lifecycle.Store.Live;
 using Lifecycle.Store.Moderation;
 
 namespace VideoPlatform.Management.Videos;
@@ -42,6 +43,15 @@ internal static class VideoRoutes
             .Returns<VideoBody>(200, "The changed video.", VideoExamples.Video)
             .WithHeaders(Headers.ETag)
             .Fails(Problems.PreconditionFailed);
+        videos.MapDuplicates();
+        videos
+            .MapPost("/{videoId}/publish", async (ManagedVideo managed, ChannelStore channels, CancellationToken ct) =>
+            {
+                await channels.PublishAsync(managed.Video.Id, ct);
+                return TypedResults.NoContent();
+            })
+            .Describe("publishRecording", "Let the members of a recording's channel and playlists watch it")
+            .Returns(204, "It no longer has `is_unpublished`. Its visibility stays.");
         videos
             .MapGet("/{videoId}/conformance", ConformanceAsync)
             .Describe("getConformance", "The checks that the served version passed")

@@ -1,5 +1,6 @@
 using System.IO.Pipelines;
 using Lifecycle.Store.Limiting;
+using Lifecycle.Store.Live;
 using Lifecycle.Store.Versions;
 using Lifecycle.Store.Videos;
 using Testing.Media;
@@ -182,7 +183,7 @@ public sealed class UploadedDescriptionTests(UploadedDescriptionTests.Working wo
 
         await _studio.ChangeOwnerAsync();
         var to = await NewestAccountAsync();
-        Assert.Equal(1, await new VideoTransfers(store.Database).MoveBatchAsync(from, to, Ct));
+        Assert.Equal(1, (await new VideoTransfers(store.Database, store.Get<ChannelStore>()).MoveBatchAsync(from, to, Ct))!.Transferred);
         await store.ExecuteAsync("insert into storage_quotas values ($1, 1)", to);
         await body.Writer.WriteAsync(new byte[1], Ct);
         await body.Writer.CompleteAsync();

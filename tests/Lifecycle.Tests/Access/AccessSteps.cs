@@ -43,6 +43,19 @@ internal static class AccessSteps
     public static async Task<string> InviteAsync(this HttpClient admin, string email, string role = "user") =>
         TokenOf((await admin.ExpectAsync("POST invitations", new { email, role }, "201")).Field("url"));
 
+    /// <summary>Lists the tables whose dump would contain this text.</summary>
+    public static Task<List<string>> TablesWithAsync(this TestStore store, string text) =>
+        store.QueryAsync(
+            """
+            with tables as materialized (select tablename from pg_tables where schemaname = 'public')
+            select tablename::text from tables
+            where query_to_xml(format('select 1 from %I t where strpos(lower(t::text), lower(%L)) > 0', tablename, $1),
+                false, true, '')::text <> ''
+            """,
+            row => row.GetString(0),
+            text
+        );
+
     public static Task<string> ActionsOfAsync(this TestStore store, Guid account) =>
         store.ScalarAsync<string>(
             "select string_agg(action, ' ' order by id) from audit_log where actor_id = $1 or resource_id = $1::text",

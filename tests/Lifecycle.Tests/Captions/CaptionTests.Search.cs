@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Lifecycle.Store.Live;
 using Lifecycle.Tests.Access;
 using VideoPlatform.Management.Moderation;
 
@@ -49,7 +50,7 @@ public sealed partial class CaptionTests
         Assert.Equal("1 < 2 \u0002zebras\u0003", moment.Field("text"));
         Assert.EndsWith($"/watch/{_video}?t=2", moment.Field("url"));
 
-        await new VideoTransfers(_store.Database).MoveBatchAsync(_ownerId, heir, Ct);
+        await new VideoTransfers(_store.Database, _store.Get<ChannelStore>()).MoveBatchAsync(_ownerId, heir, Ct);
         Assert.Empty(await FindAsync("zebra&scope=own"));
         Assert.Equal("1", (await other.ExpectAsync("GET videos?q=zebra&scope=own", null, "200")).Field("total"));
     }

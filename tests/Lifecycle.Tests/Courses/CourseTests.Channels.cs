@@ -28,14 +28,25 @@ public sealed partial class CourseTests
         await SendAsync(_owner, $"PATCH videos/{hidden[1]}", 200, new { visibility = "unlisted" });
         Assert.Equal([hidden[1], shown], Ids((await OpenAsync(link.Secret)).GetProperty("channel"), "recordings"));
 
-        await _store.ExecuteAsync("update users set role = 'admin' where id = $1", _member.Id);
-        await _store.ExecuteAsync("update channels c set playlist_id = l.id from playlists l where l.owner_id = c.owner_id");
-        await SendAsync(_member, $"POST users/{_owner.Id}/transfer", 200, new { to = _member.Id });
-        Assert.True(await _store.ScalarAsync<bool>("select playlist_id is null from channels where id = $1", channel));
-        Assert.Empty(Ids((await OpenAsync(link.Secret)).GetProperty("channel"), "recordings"));
         await _host.Get<ChannelStore>().DeleteAsync(channel, Ct);
         await OpenAsync(link.Secret, 404);
         Assert.Equal(0, await _store.ScalarAsync<long>("select count(*) from signing_keys where id = $1", link.Id));
+    }
+
+    [Fact]
+    public async Task An_unpublished_recording_is_marked_for_its_owner_who_publishes_it_to_the_members()
+    {
+        var recording = await RecordingAsync(await ChannelAsync(), isRehearsal: false, isPrivate: true);
+        var course = await PlaylistAsync(null, recording);
+        await _store.GrantAsync("playlist", course, _member.Id, "viewer");
+        Assert.Equal("True", At(await SendAsync(_owner, $"GET playlists/{course}"), "videos.0.is_unpublished"));
+        await SendAsync(_member, $"GET public/videos/{recording}", 404);
+
+        await SendAsync(_owner, $"POST videos/{recording}/publish", 204);
+
+        await SendAsync(_member, $"GET public/videos/{recording}");
+        await SendAsync(_stranger, $"GET public/videos/{recording}", 404);
+        Assert.False((await SendAsync(_owner, $"GET videos/{recording}")).TryGetProperty("is_unpublished", out _));
     }
 
     [Fact]

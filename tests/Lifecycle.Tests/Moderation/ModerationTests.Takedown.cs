@@ -114,7 +114,10 @@ public sealed partial class ModerationTests
         await SendAsync(_admin, $"PUT users/{_member.Id}/storage-quota", 204, new { bytes = 9 });
         await SendAsync(_admin, transfer, 507, new { to });
         await SendAsync(_admin, $"PUT users/{_member.Id}/storage-quota", 204, new { });
-        Assert.Equal("""{"transferred":202,"complete":true}""", (await SendAsync(_admin, transfer, 200, new { to })).ToString());
+        Assert.Equal(
+            """{"transferred":202,"complete":true,"playlists":0,"channels":0}""",
+            (await SendAsync(_admin, transfer, 200, new { to })).ToString()
+        );
 
         Assert.Empty(await ListedAsync(_admin, $"videos?owner={_owner.Id}&sort=title"));
         Assert.Equal(to, At(await SendAsync(_admin, $"GET videos?owner={to}"), "videos.0.owner.email"));

@@ -91,6 +91,38 @@ public sealed class SchemaTests(Servers servers)
         Assert.All(files, file => Assert.True(File.Exists(Path.Combine(Path.GetDirectoryName(file)!, "tables.md")), file));
     }
 
+    [Fact]
+    public void Each_declared_export_and_erasure_has_a_statement()
+    {
+        var (exports, erasures) = (TableEvents.StatementsOf(TableEvent.Export), TableEvents.StatementsOf(TableEvent.Forgetting));
+        string[] details = ["lti_sessions", "webhook_deliveries", "webhook_attempts", "restream_targets"];
+        Assert.All(TableRules.All.Where(table => table.Value.Export != "-" && !details.Contains(table.Key)), table =>
+            Assert.Contains(exports, sql => sql.Contains($" {table.Key} ", StringComparison.Ordinal))
+        );
+        Assert.All(TableRules.All.Where(table => table.Value.Erasure != "-" && table.Key != "audit_log"), table =>
+            Assert.Contains(erasures, sql => sql.Contains($" {table.Key} ", StringComparison.Ordinal))
+        );
+    }
+
+    [Fact]
+    public async Task The_trash_keeps_every_table_that_a_deleted_playlist_channel_or_group_takes_along()
+    {
+        await using var source = await CreateAsync(PlatformDatabase.Videos);
+        var forgotten = await source.ListAsync(
+            """
+            with recursive lost (id) as (
+                select unnest('{playlists,channels,groups}'::regclass[])::oid
+                union select conrelid from pg_constraint join lost on confrelid = lost.id and confdeltype = 'c')
+            select distinct conrelid::regclass::text from pg_constraint join lost on confrelid = lost.id
+            where strpos(pg_get_functiondef('move_to_trash'::regproc), '''' || conrelid::regclass) = 0
+            """,
+            [],
+            row => row.GetString(0),
+            Ct
+        );
+        Assert.Equal(["lti_sessions"], forgotten); // a new launch makes another
+    }
+
     private static async Task<string> DescribeAsync(NpgsqlDataSource source, string name)
     {
         var query = await File.ReadAllTextAsync(Repository.PathOf("tests/Lifecycle.Tests/Schemas/describe.sql"), Ct);

@@ -3,7 +3,14 @@ using System.Text.RegularExpressions;
 namespace Lifecycle.Tests.Schemas;
 
 /// <summary>What the tables.md of a feature declares for a table: the first word of each cell.</summary>
-internal sealed partial record TableRules(string VideoDeleted, string AccountDeleted, string Transfer, string Backup)
+internal sealed partial record TableRules(
+    string VideoDeleted,
+    string AccountDeleted,
+    string Transfer,
+    string Backup,
+    string Export,
+    string Erasure
+)
 {
     private static readonly string[] _lines = File.ReadAllLines(Repository.PathOf("docs/developing/data-model.md"));
 
@@ -32,7 +39,9 @@ internal sealed partial record TableRules(string VideoDeleted, string AccountDel
         Assert.Contains(words[1], _deletions);
         Assert.Contains(words[2], (string[])["-", "follows", "moved", "removed", "stays"]);
         Assert.Contains(words[3], (string[])["saved", "reset", "dropped"]);
-        return new(words[0], words[1], words[2], words[3]);
+        Assert.Contains(words[4], (string[])["-", "listed"]);
+        Assert.Contains(words[5], (string[])["-", "removed", "erased"]);
+        return new(words[0], words[1], words[2], words[3], words[4], words[5]);
     }
 
     private static IEnumerable<string> NamesIn(string text) => Name().Matches(text).Select(match => match.Value.Trim('`'));

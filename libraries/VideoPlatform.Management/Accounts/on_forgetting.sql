@@ -1,0 +1,1 @@
+delete from account_links where mailbox_of(email) = any($2)

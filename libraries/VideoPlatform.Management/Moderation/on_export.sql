@@ -1,0 +1,2 @@
+select 'reports', to_jsonb(r) from (
+    select video_id, reason, created_at from reports where account_id = $1) r

@@ -1,0 +1,1 @@
+delete from offers where mailbox_of(email) = any($2)

@@ -1,0 +1,1 @@
+delete from retention_warnings where video_id = any($1)

@@ -1,0 +1,1 @@
+delete from trashed_rows where source = 'offers'
