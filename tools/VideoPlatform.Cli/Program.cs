@@ -16,6 +16,9 @@ RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or se
     CorrectAudioCommand.Define(),
     VideoCommands.Delete(),
     VideoCommands.Restore(),
+    VideoCommands.Publish(),
+    RetentionCommands.Trash(),
+    RetentionCommands.Archive(),
     AudioDescriptionCommands.All(),
     CaptionCommands.All(),
     ShareCommands.All(),
@@ -29,6 +32,8 @@ RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or se
     MailCommand.Test(),
     SiteCommand.Define(),
     SetupCommand.Define(),
+    RetentionCommands.All(),
+    UserCommands.All(),
 };
 
 // A title or a file name can begin with @.

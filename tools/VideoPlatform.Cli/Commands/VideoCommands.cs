@@ -68,9 +68,14 @@ internal static class VideoCommands
         );
     }
 
-    public static Command Delete() => Batch("delete", "Delete videos; 'vp restore' undoes it, by default for a day");
+    public static Command Delete() => Batch("delete", "Move videos to the trash; 'vp restore' undoes it");
 
     public static Command Restore() => Batch("restore", "Restore deleted videos");
+
+    public static Command Publish() =>
+        CommandCall.Define("publish", "Let the members of a private recording's channel and courses watch it", [VideoId], (call, ct) =>
+            call.Client.PublishRecordingAsync(call.Get(VideoId), ct)
+        );
 
     private static Command Batch(string action, string description)
     {
