@@ -36,9 +36,13 @@ internal static class AccountActions
                 ? context.Done("Open the link that we are sending to the new address.")
                 : context.Done("The address has changed.", "/account");
         });
-        own.MapPost("/account/close", async (HttpContext context, PlatformApi api, [FromForm] string? password) =>
+        own.MapPost("/account/close", async (HttpContext context, PlatformApi api, [FromForm] string? password, [FromForm] string? keep) =>
         {
-            using var closed = await api.SendAsync(HttpMethod.Post, "/api/v1/auth/close", new { password });
+            using var closed = await api.SendAsync(
+                HttpMethod.Post,
+                "/api/v1/auth/close",
+                new { password, keep_content = keep is not null }
+            );
             SessionCookie.Delete(context);
             return context.Done("The account was deleted.", "/");
         });

@@ -27,6 +27,9 @@ internal static class ActionRoutes
         own.MapAudioDescriptionActions();
         own.MapShareActions();
         own.MapModerationActions();
+        own.MapTrashActions();
+        own.MapRetentionActions();
+        own.MapSelectionActions();
         MapStreams(own);
         own.MapAccountActions();
         own.MapCourseActions();
@@ -53,6 +56,19 @@ internal static class ActionRoutes
             using var deleted = await api.SendAsync(HttpMethod.Delete, $"/api/v1/videos/{id}", null);
             return context.Done("Deleted.", $"/library?deleted={id}");
         });
+        own.MapPost("/videos/{id:guid}/publish", async (HttpContext context, PlatformApi api, Guid id) =>
+        {
+            await api.Client.PublishRecordingAsync(id, context.RequestAborted);
+            return context.Done("The members of its channel and its courses can watch it now.");
+        });
+        own.MapPost("/uploads/duplicate", async (HttpContext context, PlatformApi api, [FromForm] string name, [FromForm] long size) =>
+            Results.Json(
+                new
+                {
+                    id = await api.Client.FindDuplicatesAsync(name, size, context.RequestAborted) is [var first, ..] ? $"{first.Id}" : null,
+                }
+            )
+        );
         own.MapPost("/videos/{id:guid}/restore", async (HttpContext context, PlatformApi api, Guid id) =>
         {
             using var restored = await api.SendAsync(HttpMethod.Post, $"/api/v1/videos/{id}/restore", null);

@@ -48,7 +48,7 @@ internal static class ChannelActions
         own.MapPost("/channels/{id}/delete", async (HttpContext context, PlatformApi api, string id) =>
         {
             using var deleted = await api.SendAsync(HttpMethod.Delete, PathOf(id), null);
-            return context.Done("Deleted.", "/live");
+            return context.Done("Deleted.", $"/live?deleted={Uri.EscapeDataString(id)}");
         });
         own.MapPost("/streams/{id}/share", async (HttpContext context, PlatformApi api, string id) =>
             context.Give($"{context.Request.Scheme}://{context.Request.Host}/live/{id}?token={await TokenAsync(api, id, hours: 7 * 24)}")

@@ -47,7 +47,7 @@ internal static class CourseActions
         own.MapPost("/playlists/{id:guid}/delete", async (HttpContext context, PlatformApi api, Guid id) =>
         {
             using var deleted = await api.SendAsync(HttpMethod.Delete, $"/api/v1/playlists/{id}", null);
-            return context.Done("Deleted.", "/playlists");
+            return context.Done("Deleted.", $"/playlists?deleted={id}");
         });
         own.MapPost("/playlists/{id:guid}/add", AddAsync); // released, although pages now post to /videos/batch
         own.MapPost("/playlists/{id:guid}/move/{videoId:guid}", MoveAsync);

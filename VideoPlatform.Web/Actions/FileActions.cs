@@ -49,6 +49,13 @@ internal static class FileActions
             "/videos/{id:guid}/{file:regex(^(source|download|analytics)$)}",
             (HttpContext context, PlatformApi api, Guid id, string file) => RelayAsync(context, api, $"videos/{id}/{file}")
         );
+        own.MapGet("/account/data", (HttpContext context, PlatformApi api) => RelayAsync(context, api, "profile/data"));
+        own.MapGet("/users/{id:guid}/data", (HttpContext context, PlatformApi api, Guid id) =>
+            RelayAsync(context, api, $"users/{id}/data")
+        );
+        own.MapGet("/holds/{id:guid}/files/{number:int}", (HttpContext context, PlatformApi api, Guid id, int number) =>
+            RelayAsync(context, api, $"holds/{id}/files/{number}")
+        );
         own.MapGet("/playlists/{id:guid}/analytics", (HttpContext context, PlatformApi api, Guid id) =>
             RelayAsync(context, api, $"playlists/{id}/analytics")
         );

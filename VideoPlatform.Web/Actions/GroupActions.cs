@@ -21,7 +21,7 @@ internal static class GroupActions
         group.MapPost("/delete", async (HttpContext context, PlatformApi api, Guid id) =>
         {
             await api.Client.DeleteGroupAsync(id, context.RequestAborted);
-            return context.Done("Deleted.", "/groups");
+            return context.Done("Deleted.", $"/groups?deleted={id}");
         });
         group.MapPost("/members/preview", ClassListForm.PreviewAsync);
         group.MapPost("/members", ClassListForm.AddAsync);

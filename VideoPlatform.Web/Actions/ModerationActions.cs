@@ -54,7 +54,7 @@ internal static class ModerationActions
         var moved = await api.SendAsync<TransferInfo>(HttpMethod.Post, $"/api/v1/users/{id}/transfer", new { to });
         return context.Done(
             moved.Complete
-                ? context.Say("Videos transferred: {0}.", moved.Transferred)
+                ? context.Say("Videos transferred: {0}. Courses: {1}. Channels: {2}.", moved.Transferred, moved.Playlists, moved.Channels)
                 : context.Say("Videos transferred: {0}. Transfer again for the rest.", moved.Transferred)
         );
     }

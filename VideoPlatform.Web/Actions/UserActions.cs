@@ -27,11 +27,25 @@ internal static class UserActions
             using var changed = await api.SendAsync(HttpMethod.Patch, $"/api/v1/users/{id}", new { disabled = false });
             return context.Done("The account can sign in again.");
         });
-        own.MapPost("/users/{id:guid}/delete", async (HttpContext context, PlatformApi api, Guid id) =>
+        own.MapPost("/users/{id:guid}/delete", async (HttpContext context, PlatformApi api, Guid id, [FromForm] string? keep) =>
         {
-            using var deleted = await api.SendAsync(HttpMethod.Delete, $"/api/v1/users/{id}", null);
-            return context.Done("The account was deleted.");
+            using var deleted = await api.SendAsync(
+                HttpMethod.Delete,
+                $"/api/v1/users/{id}{(keep is null ? "" : "?keep_content=true")}",
+                null
+            );
+            return context.Done("The account was deleted.", $"/users?deleted={id}");
         });
+        own.MapPost("/users/{id:guid}/erase", async (HttpContext context, PlatformApi api, Guid id) =>
+            (await api.Client.EraseUserAsync(id, context.RequestAborted)).Held.Count is > 0 and var held
+                ? context.Done(
+                    context.Say(
+                        "Erased. A hold keeps {0} video: see Retention rules.|Erased. Holds keep {0} videos: see Retention rules.",
+                        held
+                    )
+                )
+                : context.Done("Erased. Backups and the server's logs are not changed.")
+        );
         own.MapPost("/users/{id:guid}/reset-link", async (HttpContext context, PlatformApi api, Guid id) =>
             context.Give(
                 context.Absolute((await api.SendAsync<CreatedLink>(HttpMethod.Post, $"/api/v1/users/{id}/reset-link", new { })).Url)

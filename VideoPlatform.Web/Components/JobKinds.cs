@@ -9,6 +9,7 @@ internal static class JobKinds
         kind switch
         {
             "optimize" => Text("Optimised version"),
+            "archive" => Text("Archived version"),
             "repair" => Text("Repair for all browsers"),
             "distribute" => Text("Copy to the chunk store"),
             "edge" => Text("Copy on the storage nodes"),

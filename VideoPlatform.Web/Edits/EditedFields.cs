@@ -132,6 +132,33 @@ internal static class EditedFields
             },
         ];
 
+    public static EditedField[] Retention(RetentionRulesInfo site) =>
+        [
+            Number("days", Text("Days in the trash"), (int)site.TrashDays) with
+            {
+                Key = "trash_days",
+            },
+            Number("archive", Text("Archive after months without use"), site.ArchiveMonths) with
+            {
+                Key = "archive_months",
+            },
+            Number("trash", Text("Delete after months without use"), site.TrashMonths) with
+            {
+                Key = "trash_months",
+            },
+            Checkbox("lms", Text("Delete unused accounts of learning platforms"), site.RemovesLmsAccounts) with
+            {
+                Key = "removes_lms_accounts",
+                Closed = "",
+            },
+        ];
+
+    public static EditedField[] Hold(HoldInfo? hold) =>
+        [
+            new("reason", Text("Reason, for admins"), hold?.Reason),
+            new("review", Text("Review on"), hold?.ReviewOn.ToString("O", CultureInfo.InvariantCulture)) { Key = "review_on" },
+        ];
+
     public static EditedField[] LtiPlatform(LtiPlatformInfo platform) =>
         [
             new("name", Text("Name"), platform.Name),

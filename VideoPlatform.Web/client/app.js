@@ -27,8 +27,7 @@ document.addEventListener('submit', async event => {
   event.preventDefault();
   if (form.ariaBusy === 'true') return; // a disabled button would lose the focus
   countChosen(); // browsers restore ticks without an event
-  const question = submitter?.dataset.confirm || form.dataset.confirm;
-  if (question && !(await ask(question, submitter?.textContent.trim()))) return;
+  if (!(await isConfirmed(form, submitter))) return;
   form.ariaBusy = 'true';
   complain(form);
   const data = new FormData(form, submitter);
@@ -49,6 +48,17 @@ document.addEventListener('submit', async event => {
     form.ariaBusy = null;
   }
 });
+
+/** Asks the form's question, if it has one, with the server's preview of what would happen. */
+async function isConfirmed(form, submitter) {
+  const question = submitter?.dataset.confirm || form.dataset.confirm;
+  const preview = submitter?.dataset.preview ?? form.dataset.preview;
+  if (!question) return true;
+  form.ariaBusy = 'true';
+  const detail = preview && (await post(preview, new FormData(form)).catch(failure => failure)).message;
+  form.ariaBusy = null;
+  return ask(question, submitter?.textContent.trim(), detail);
+}
 
 /** Shows the effect of a form that was posted. */
 async function show(form) {
@@ -177,6 +187,7 @@ if (document.querySelector('[data-link]')) import('./link.ts');
 if (document.querySelector('[data-add-members]')) import('./groups.ts');
 if (document.querySelector('.site-preview')) import('./site-preview.ts');
 if (document.querySelector('[data-shared]')) import('./shared.ts');
+if (document.querySelector('[data-full-quality]')) import('./full-quality.ts');
 if (document.querySelector('[data-reports]')) import('./progress.ts');
 if (document.querySelector('[data-unfinished]')) import('./unfinished.ts');
 if (document.querySelector('.entries')) import('./playlist.ts').then(({ preparePlaylists }) => preparePlaylists());

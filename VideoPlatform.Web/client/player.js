@@ -4,6 +4,7 @@ import 'hls-video-element';
 import 'media-chrome';
 import 'media-chrome/menu';
 import { access } from './player/access.ts';
+import { archive } from './player/archive.ts';
 import { audioDescription } from './player/audio.ts';
 import { beacon } from './player/beacon.ts';
 import { captionStyle } from './player/caption-style.ts';
@@ -64,6 +65,7 @@ function prepare(player) {
   liveCaptions(video);
   if (!isLive) speed(player, video);
   seekable(video);
+  if (!isLive) archive(player, video, reload);
   latency(player, video);
   if (isLive) liveStart(video);
   if (isLive) discontinuities(video);

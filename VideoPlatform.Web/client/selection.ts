@@ -14,7 +14,7 @@ const nextPage = () => document.querySelector<HTMLAnchorElement>('a[data-more]:n
 
 export const chosen = () => boxes().filter(box => box.checked);
 
-/** Shows their number, and makes the buttons ask before several videos get an audience or are deleted. */
+/** Shows their number, and makes the buttons ask before a deletion, and before several videos get an audience. */
 export function countChosen(): void {
   const [form, count] = [document.getElementById('chosen'), chosen().length];
   form?.querySelector('output')?.replaceChildren(t('{0} selected|{0} selected', count));
@@ -22,7 +22,7 @@ export function countChosen(): void {
     button.dataset.confirm =
       count > 1 ? `${t('Change who can watch {0} video?|Change who can watch {0} videos?', count)} ${button.dataset.audience}` : '';
   }
-  form?.querySelector('[value=delete]')?.setAttribute('data-confirm', count > 1 ? t('Delete {0} video?|Delete {0} videos?', count) : '');
+  form?.querySelector('[value=delete]')?.setAttribute('data-confirm', t('Delete {0} video?|Delete {0} videos?', count));
 }
 
 export function chooseNone(): void {

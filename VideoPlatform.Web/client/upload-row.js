@@ -20,6 +20,7 @@ const labels = {
   paused: () => t('Resume'),
   missing: () => t('Choose the file'),
   failed: () => t('Try again'),
+  duplicate: () => t('Upload anyway'),
 };
 
 function form(entries) {
@@ -111,6 +112,12 @@ export class UploadRow {
     this.marks = [];
     this.become('sending', t('Starting'));
     const turn = (this.turn = {});
+    this.element.querySelector('[data-link=duplicate]').hidden = true;
+    if (!this.kept && !this.isDuplicate) {
+      const { id } = await post('/web/uploads/duplicate', form({ name: this.name, size: this.size })).catch(() => ({}));
+      if (this.turn !== turn || this.state !== 'sending') return;
+      if (id) return this.offer(id);
+    }
     if (!this.kept) {
       try {
         const told = this.description;
@@ -137,6 +144,15 @@ export class UploadRow {
         this.fail(message);
       },
     });
+  }
+
+  /** The account has a video of this file. The row's button uploads it again. */
+  offer(videoId) {
+    this.isDuplicate = true;
+    Object.assign(this.element.querySelector('[data-link=duplicate]'), { href: `/videos/${videoId}`, hidden: false });
+    this.become('duplicate', t('Already uploaded'));
+    announce(t('You have already uploaded {0}.', this.name));
+    this.page.left(this);
   }
 
   waitForNetwork() {

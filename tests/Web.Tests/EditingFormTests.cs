@@ -19,6 +19,7 @@ public sealed class EditingFormTests(Site site) : IClassFixture<Site>
         "ImportPage visibility",
         "InvitationsTab role",
         "LanguageChoice language",
+        "LeaveChoice keep",
         "Library @name",
         "Live source",
         "LtiPicker graded",

@@ -34,7 +34,7 @@ public sealed class FormTests(Site site) : IClassFixture<Site>
     [InlineData($"jobs/{Id}/cancel", "", $"POST jobs/{Id}/cancel", "Cancelled.")]
     [InlineData($"dead-letters/{Id}/delete", "", $"DELETE dlq/{Id}", "Deleted.")]
     [InlineData("account/email", "email=a@b.c password=p", """PUT auth/email {"email":"a@b.c","password":"p"}""", "has changed")]
-    [InlineData("account/close", "password=p", """POST auth/close {"password":"p"}""", "was deleted")]
+    [InlineData("account/close", "password=p", """POST auth/close {"password":"p","keep_content":false}""", "was deleted")]
     [InlineData($"account/logins/{Id}/end", "", $"DELETE auth/logins/{Id}", "signed out")]
     [InlineData("account/keys", "name=Script", """POST api-keys {"name":"Script"}""", "a-key")]
     [InlineData("account/keys/default", "", "POST api-keys/default/rotate {}", "a-default-key")]

@@ -34,7 +34,11 @@ public sealed class NavigationTests(Site site) : IClassFixture<Site>
             .Assembly.GetTypes()
             .Where(type => type.GetCustomAttribute<AuthorizeAttribute>()?.Roles == "admin")
             .ToList();
-        Assert.All(pages, page => Assert.Contains($"href=\"{page.GetCustomAttribute<RouteAttribute>()!.Template}\"", sidebar));
+        var paths = pages.Select(page => page.GetCustomAttribute<RouteAttribute>()!.Template);
+        // The list of users leads to the pages below it.
+        Assert.All(paths.Where(path => !path.StartsWith("/users/", StringComparison.Ordinal)), path =>
+            Assert.Contains($"href=\"{path}\"", sidebar)
+        );
         Assert.Equal(
             "AdminLayout",
             Assert.Single(pages.Select(page => page.GetCustomAttribute<LayoutAttribute>()?.LayoutType.Name).Distinct())

@@ -86,6 +86,16 @@ public sealed class EditingForms
             ["text", "Theirs", "Mine"]
         ),
         new("Setup", "admin", "/admin/setup", "/site/setup", ["registration=invite"], ["progress="], []),
+        new("Retention", "admin", "/admin/retention", "/retention", ["archive=200"], ["trash=240", "lms=on"], ["archive", "210", "220"]),
+        new(
+            "Hold",
+            "admin",
+            "/admin/retention",
+            "/videos/{video}/hold",
+            ["reason=Appeal"],
+            ["review=2041-01-01"],
+            ["reason", "Theirs", "Mine"]
+        ),
         new(
             "LtiPlatform",
             "admin",

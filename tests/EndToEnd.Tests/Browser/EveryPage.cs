@@ -52,6 +52,15 @@ internal static class EveryPage
         await CheckAsync(admin.Page, "/admin/setup", "/admin/site", "/groups", "/admin/lti");
         var group = (await platform.Admin.PostForJsonAsync("/api/v1/groups", new { name = $"{video:N}" })).GetProperty("id");
         await CheckAsync(admin.Page, $"/groups/{group}");
+        var user = (await account.GetAsync("/api/v1/auth/me")).GetProperty("id");
+        await CheckAsync(
+            admin.Page,
+            "/trash",
+            "/unused",
+            "/admin/retention",
+            $"/users/{user}",
+            $"/users/selected?user={user}&group={group}"
+        );
         await CheckAsync(visitor.Page, $"/playlists/{playlist}/completion", $"/playlists/{playlist}/edit?q=none");
         await CheckAsync(visitor.Page, $"/playlists/{playlist}/edit?tab=details", $"/playlists/{playlist}/edit?tab=views");
         var hook = new { url = new Uri(platform.Http.BaseAddress!, "/health"), events = new { job_failed = true } };

@@ -58,9 +58,10 @@ public sealed class TakedownTests(Platform platform)
         await Poll.UntilAsync(() => StatusAsync(segment.Url), status => status == HttpStatusCode.NotFound, Timely.Within(60), "no segment");
 
         await using var owner = await Visitor.OpenAsync(platform, account, device);
+        using var refused = await account.Http.PostAsync($"/api/v1/videos/{video}/restore", null, Ct);
+        Assert.Contains("Only an admin can restore this video.", await refused.Content.ReadAsStringAsync(Ct), StringComparison.Ordinal);
         await owner.Page.GotoAsync($"/library?deleted={video}");
-        await owner.PressAsync("Undo");
-        await Assertions.Expect(owner.Page.GetByText("Only an admin can restore this video.")).ToBeVisibleAsync();
+        await Assertions.Expect(owner.Page.GetByRole(AriaRole.Button, new() { Name = "Undo" })).ToHaveCountAsync(0);
         await owner.FollowAsync("See why");
         await Assertions.Expect(owner.Page.Locator(".card")).ToContainTextAsync("Taken down: Confidential.");
         Assert.Empty(member.Errors.Concat(admin.Errors).Concat(owner.Errors));

@@ -46,6 +46,7 @@ public sealed class TwoTabsTests(Platform platform)
         };
         try
         {
+            await PutAsync(platform.Admin, Expand("/api/v1/holds/{video}"), new { reason = "Old", review_on = "2040-01-01" });
             foreach (var forms in EditingForms.All.GroupBy(form => form.Who))
             {
                 var account =
@@ -79,6 +80,14 @@ public sealed class TwoTabsTests(Platform platform)
                 new { registration = "open", keeps_progress = true },
                 Ct
             );
+            var rules = new
+            {
+                archive_months = 0,
+                trash_months = 0,
+                removes_lms_accounts = false,
+            };
+            using var retention = await platform.Admin.PatchAsJsonAsync("/api/v1/retention", rules, Ct);
+            using var released = await platform.Admin.DeleteAsync(Expand("/api/v1/holds/{video}"), Ct);
             using var removed = await platform.Admin.DeleteAsync($"/api/v1/lti/platforms/{ids["lti"]}", Ct);
             await PutAsync(platform.Admin, "/api/v1/usage/default-quota", new { bytes = 0 });
             await Pool.IdleAsync(platform);
@@ -304,7 +313,10 @@ public sealed class TwoTabsTests(Platform platform)
     {
         var page = form.Page;
         var isRenaming = await form.EvaluateAsync<bool>("form => (window.isOld = true) && form.action.includes('/web/groups/')");
-        await page.RunAndWaitForResponseAsync(PressAsync, response => response.Request.Method == "POST" && response.Ok);
+        var asks = await form.GetAttributeAsync("data-preview") is not null;
+        await page.RunAndWaitForResponseAsync(PressAsync, response =>
+            response.Request.Method == "POST" && response.Ok && !response.Url.EndsWith("/preview", StringComparison.Ordinal)
+        );
         await page.WaitForFunctionAsync(
             isRenaming
                 ? "() => !window.isOld && document.readyState === 'complete'"
@@ -314,6 +326,7 @@ public sealed class TwoTabsTests(Platform platform)
         async Task PressAsync()
         {
             await form.Locator("button:not([type])").ClickAsync();
+            await (asks ? page.ClickAsync("#ask [value=yes]") : Task.CompletedTask);
             if (choice is not null)
             {
                 await (check?.Invoke() ?? Task.CompletedTask);

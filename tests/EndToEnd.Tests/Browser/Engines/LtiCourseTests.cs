@@ -13,7 +13,8 @@ public sealed class LtiCourseTests(Platform platform)
     public async Task An_instructor_links_a_private_video_a_learner_earns_its_grade_and_a_copy_of_the_course_plays(Engine engine)
     {
         using var owner = await Account.NewAsync(platform);
-        await Lectures.MakePrivateAsync(owner, await Lectures.UploadAsync(platform, owner));
+        var lecture = await Lectures.UploadAsync(platform, owner);
+        await Lectures.MakePrivateAsync(owner, lecture);
         await using var lms = await TestLms.StartAsync(new(platform.Http.BaseAddress!, "/lti/jwks"));
         await platform.Admin.PostForJsonAsync("/api/v1/lti/platforms", lms.Settings);
         await using var watcher = await Watcher.OpenAsync(engine);
@@ -40,6 +41,7 @@ public sealed class LtiCourseTests(Platform platform)
         Assert.Equal(1, watcher.Evaluate<int>("stored.size"));
 
         lms.Key = TestLms.NewKey();
+        await ArchiveTests.ArchiveAsync(owner, lecture);
         await OpenAsync(lms.ClaimsOf("next pupil", "b", link, history: "a"));
         await PlayAsync();
 
