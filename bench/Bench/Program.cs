@@ -20,6 +20,7 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["search"] = SearchBench.RunAsync,
     ["transcripts"] = TranscriptsBench.RunAsync,
     ["members"] = MembersBench.RunAsync,
+    ["retention"] = RetentionBench.RunAsync,
     ["start"] = PlatformStartBench.RunAsync,
     ["attack"] = AttackBench.RunAsync,
     ["idle"] = IdleBench.RunAsync,
