@@ -57,7 +57,7 @@ async function isConfirmed(form, submitter) {
   form.ariaBusy = 'true';
   const detail = preview && (await post(preview, new FormData(form)).catch(failure => failure)).message;
   form.ariaBusy = null;
-  return ask(question, submitter?.textContent.trim(), detail);
+  return ask(question, submitter?.dataset.yes ?? submitter?.textContent.trim(), detail);
 }
 
 /** Shows the effect of a form that was posted. */

@@ -42,6 +42,7 @@ public sealed class LibraryTests(Platform platform)
         await Assertions.Expect(last).ToContainTextAsync("Public");
         await last.GetByRole(AriaRole.Checkbox).CheckAsync();
         await page.Locator("#chosen").GetByRole(AriaRole.Button, new() { Name = "Delete" }).ClickAsync();
+        await visitor.ConfirmAsync();
         await Assertions.Expect(page.Locator(".card")).ToHaveCountAsync(Videos - 1);
         Assert.Empty(visitor.Errors);
     }

@@ -54,8 +54,10 @@ public sealed class OrganisationTests(Platform platform, Organisation organisati
         await person.SignAsync("Sign in", Email, "the second password");
         await Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("suspended");
         await admin.PressAsync($"Actions for {Email}");
+        await admin.FollowAsync("Delete");
         await admin.PressAsync("Delete");
-        await admin.ConfirmAsync();
+        await Expect(admin.Page.GetByText("The account was deleted.")).ToBeVisibleAsync();
+        await admin.Page.GotoAsync($"/users?q={_name}");
         await Expect(admin.Page.GetByText("Nothing found")).ToBeVisibleAsync();
         Assert.Empty(admin.Errors.Concat(person.Errors));
     }

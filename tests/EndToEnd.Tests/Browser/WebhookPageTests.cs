@@ -24,9 +24,9 @@ public sealed class WebhookPageTests(Platform platform)
 
         await owner.PressAsync("Send a test");
         await page.WaitForURLAsync(url => url.Contains("delivery="));
-        var first = page.Url;
+        await page.EvaluateAsync("window.isOld = true");
         await owner.PressAsync("Send again");
-        await page.WaitForURLAsync(url => url != first);
+        await page.WaitForFunctionAsync("() => !window.isOld && document.readyState === 'complete'");
         var received = await receiver.WaitAsync(2);
         Assert.Equal(received[0].Text, received[1].Text);
         await Expect(page.Locator("[data-key=delivery]")).ToContainTextAsync("Delivered", new() { Timeout = Visitor.WithinMilliseconds });
