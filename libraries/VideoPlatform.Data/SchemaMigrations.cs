@@ -58,14 +58,15 @@ public sealed partial class SchemaMigrations(NpgsqlDataSource database, ILogger<
     /// </summary>
     public async Task ApplyAsync(CancellationToken ct)
     {
-        while (!await TryApplyAsync(ct))
+        MigrationLocks locks = new();
+        while (!await TryApplyAsync(locks, ct))
         {
             await Task.Delay(_retryAfter, TimeProvider.System, ct);
         }
     }
 
     /// <returns>False if a service kept a table busy, or must be stopped first.</returns>
-    private async Task<bool> TryApplyAsync(CancellationToken ct)
+    private async Task<bool> TryApplyAsync(MigrationLocks locks, CancellationToken ct)
     {
         await using var connection = await database.OpenConnectionAsync(ct);
         await using var transaction = await connection.BeginTransactionAsync(ct);
@@ -74,18 +75,19 @@ public sealed partial class SchemaMigrations(NpgsqlDataSource database, ILogger<
         await connection.ExecuteAsync("select set_config('application_name', $1, true)", [SessionName], ct);
         try
         {
-            await ApplyAsync(connection, ct);
+            await ApplyAsync(connection, locks, ct);
             await transaction.CommitAsync(ct);
             return true;
         }
-        catch (PostgresException exception) when (exception.SqlState == PostgresErrorCodes.LockNotAvailable)
+        catch (PostgresException exception)
+            when (exception.SqlState is PostgresErrorCodes.LockNotAvailable or PostgresErrorCodes.DeadlockDetected)
         {
             Log.TableBusy(logger, exception.MessageText);
             return false;
         }
     }
 
-    private async Task ApplyAsync(NpgsqlConnection connection, CancellationToken ct)
+    private async Task ApplyAsync(NpgsqlConnection connection, MigrationLocks locks, CancellationToken ct)
     {
         await connection.ExecuteAsync(
             """
@@ -96,6 +98,7 @@ public sealed partial class SchemaMigrations(NpgsqlDataSource database, ILogger<
             ct
         );
         var applied = await AppliedAsync(connection, ct);
+        await locks.TakeAsync(connection, Scripts().ExceptBy(applied.Keys, script => script.Name).Select(script => script.Sql), ct);
         foreach (var (name, sql) in Scripts())
         {
             var checksum = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(sql)));

@@ -35,6 +35,39 @@ public sealed class MigrationTests(Servers servers)
     }
 
     [Fact]
+    public async Task The_next_attempt_waits_for_the_busy_table_before_it_locks_any_other()
+    {
+        await using var source = NpgsqlDataSource.Create(await MigratedDatabase.CreateAsync(servers.Postgres, PlatformDatabase.Videos, Ct));
+        await using var service = await source.OpenConnectionAsync(Ct);
+        await using var transaction = await service.BeginTransactionAsync(Ct);
+        await service.ExecuteAsync("lock table videos in row share mode", [], Ct);
+        MigrationLocks locks = new();
+        await Assert.ThrowsAsync<PostgresException>(() => AttemptAsync("50ms"));
+
+        var second = AttemptAsync("30s");
+        await Poll.UntilAsync(() => source.ScalarAsync<long>(Waiting, [], Ct), seen => seen == 1, _within, "a waiting migration");
+        await service.ExecuteAsync("lock table jobs, users in row exclusive mode nowait", [], Ct);
+        await transaction.CommitAsync(Ct);
+        Assert.Equal("jobs AccessExclusiveLock, users ShareRowExclusiveLock, videos AccessExclusiveLock", await second);
+
+        async Task<string?> AttemptAsync(string timeout)
+        {
+            await using var migration = await source.OpenConnectionAsync(Ct);
+            await using var attempt = await migration.BeginTransactionAsync(Ct);
+            await migration.ExecuteAsync($"set local lock_timeout = '{timeout}'", [], Ct);
+            await locks.TakeAsync(migration, ["alter table jobs add a uuid references users", "alter table videos add b int"], Ct);
+            return await migration.ScalarAsync<string>(
+                """
+                select string_agg(relation::regclass || ' ' || mode, ', ' order by relation::regclass::text) from pg_locks
+                where pid = pg_backend_pid() and relation is not null and mode like '%Exclusive%'
+                """,
+                [],
+                Ct
+            );
+        }
+    }
+
+    [Fact]
     public async Task A_service_that_waits_during_the_step_to_format_4_is_not_refused_as_an_older_release()
     {
         await using var source = NpgsqlDataSource.Create(await MigratedDatabase.CreateAsync(servers.Postgres, PlatformDatabase.Videos, Ct));
