@@ -62,15 +62,9 @@ internal static class AuditRoutes
         CancellationToken ct
     )
     {
-        if (Page.Read(null, limit, out var page) is { } refusal)
+        if (Page.Read<long>(after, limit, text => long.TryParse(text, out var id) ? id : null, out var page, out var below) is { } refusal)
         {
             return refusal;
-        }
-
-        var below = long.MaxValue;
-        if (after is not null && !long.TryParse(after, out below))
-        {
-            return Problems.InvalidField.ToResult("after must be the next value of the previous page.");
         }
 
         if (!VideoSearch.TryTime(since, out var from) || !VideoSearch.TryTime(until, out var to))
@@ -84,10 +78,8 @@ internal static class AuditRoutes
         }
 
         AuditFilter filter = new(await names.ResolveAsync(actor, ct), Given(action), Given(resource), from, to);
-        var rows = await log.ListAsync(filter, below, page.Asked, ct);
-        var entries = await titles.AddToAsync([.. rows.Take(page.Size)], ct);
-        AuditBody body = new(entries, rows.Count > page.Size ? $"{rows[page.Size - 1].Id}" : null);
-        return PlainJson.Answer(body, AuditJson.Default.AuditBody);
+        var (shown, next) = page.Cut(await log.ListAsync(filter, below ?? long.MaxValue, page.Asked, ct), entry => $"{entry.Id}");
+        return PlainJson.Answer(new AuditBody(await titles.AddToAsync(shown, ct), next), AuditJson.Default.AuditBody);
 
         static string? Given(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
     }

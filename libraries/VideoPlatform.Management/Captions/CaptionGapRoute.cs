@@ -39,19 +39,13 @@ internal static class CaptionGapRoute
         CancellationToken ct
     )
     {
-        if (Page.Read(null, limit, out var page) is { } refusal)
+        if (Page.Read(after, limit, PositionOf, out var page, out var position) is { } refusal)
         {
             return refusal;
         }
 
-        var position = PositionOf(after);
-        if (after is not null && position is null)
-        {
-            return Problems.InvalidField.ToResult("after must be the next value of the previous page.");
-        }
-
         var ownerId = await names.OwnerAsync(caller, owner, response, ct);
-        var (shown, last) = page.Cut(await gaps.ListAsync(ownerId, position, page.Asked, ct), gap => gap.VideoId);
+        var (shown, next) = page.Cut(await gaps.ListAsync(ownerId, position, page.Asked, ct), gap => $"{gap.VideoId}~{gap.Views}");
         var nameOf = await names.ReadAsync(caller.OnlyOwner is null ? shown.Select(gap => gap.OwnerId) : [], ct);
         var bodies = shown.Select(gap => new CaptionGapBody(
             gap.VideoId,
@@ -61,14 +55,11 @@ internal static class CaptionGapRoute
             gap.Reason,
             nameOf(gap.OwnerId)
         ));
-        return PlainJson.Answer(
-            new CaptionGapsBody([.. bodies], last is null ? null : $"{last}~{shown[^1].Views}"),
-            CaptionJson.Default.CaptionGapsBody
-        );
+        return PlainJson.Answer(new CaptionGapsBody([.. bodies], next), CaptionJson.Default.CaptionGapsBody);
     }
 
-    private static (long Views, Guid Id)? PositionOf(string? after) =>
-        after?.Split('~') is [var video, var count]
+    private static (long Views, Guid Id)? PositionOf(string after) =>
+        after.Split('~') is [var video, var count]
         && Guid.TryParseExact(video, "D", out var id)
         && long.TryParse(count, NumberStyles.None, CultureInfo.InvariantCulture, out var views)
             ? (views, id)

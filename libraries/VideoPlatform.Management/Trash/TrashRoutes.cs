@@ -69,23 +69,18 @@ internal static class TrashRoutes
         CancellationToken ct
     )
     {
-        if (Page.Read(null, limit, out var page) is { } refusal)
+        if (Page.Read(after, limit, PositionOf, out var page, out var below) is { } refusal)
         {
             return refusal;
         }
 
-        var below = PositionOf(after);
-        if (after is not null && below is null)
-        {
-            return Problems.InvalidField.ToResult("after must be the next value of the previous page.");
-        }
-
         var rows = await trash.ListAsync(await names.OwnerAsync(caller, owner, response, ct), caller.IsAdmin, below, page.Asked, ct);
-        var ownerOf = await names.ReadAsync(caller.IsAdmin ? rows.Select(entry => entry.OwnerId) : [], ct);
+        var (shown, next) = page.Cut(rows, entry => $"{entry.DeletedAt.UtcTicks}.{entry.Id}");
+        var ownerOf = await names.ReadAsync(caller.IsAdmin ? shown.Select(entry => entry.OwnerId) : [], ct);
         TrashBody body = new(
-            [.. rows.Take(page.Size).Select(entry => entry with { Owner = ownerOf(entry.OwnerId) })],
+            [.. shown.Select(entry => entry with { Owner = ownerOf(entry.OwnerId) })],
             (await can.PeriodAsync(ct)).TotalDays,
-            rows.Count > page.Size ? $"{rows[^2].DeletedAt.UtcTicks}.{rows[^2].Id}" : null
+            next
         );
         return PlainJson.Answer(body, TrashJson.Default.TrashBody);
     }
@@ -146,8 +141,8 @@ internal static class TrashRoutes
             ? entry
             : null;
 
-    private static (DateTime At, string Id)? PositionOf(string? after) =>
-        after?.Split('.') is [var time, var id]
+    private static (DateTime At, string Id)? PositionOf(string after) =>
+        after.Split('.') is [var time, var id]
         && id.IsText()
         && long.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out var ticks)
         && ticks <= DateTime.MaxValue.Ticks

@@ -125,6 +125,23 @@ public sealed partial class SchoolYearTests
     }
 
     [Fact]
+    public async Task The_last_page_of_the_trash_has_no_next_and_a_malformed_position_is_refused()
+    {
+        await _teacher.Client.DeletePlaylistAsync(_course, Ct);
+        await _teacher.Client.DeleteVideoAsync(_lecture, Ct);
+
+        var first = await _teacher.Http.ExpectAsync("GET trash?limit=1", null, "200");
+        var last = await _teacher.Http.ExpectAsync($"GET trash?limit=1&after={first.Field("next")}", null, "200");
+
+        Assert.Equal([1, 1], new[] { first, last }.Select(page => page.GetProperty("entries").GetArrayLength()));
+        Assert.False(last.TryGetProperty("next", out _));
+        foreach (var query in (string[])[$"after={_course}", $"after={long.MaxValue}.{_course}", "limit=0"])
+        {
+            await _teacher.Http.ExpectAsync($"GET trash?{query}", null, "400 invalid-field");
+        }
+    }
+
+    [Fact]
     public async Task An_entry_keeps_its_deadline_when_the_period_is_shortened()
     {
         await _teacher.Client.DeleteVideoAsync(_lecture, Ct);
