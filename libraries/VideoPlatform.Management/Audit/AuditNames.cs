@@ -2,7 +2,7 @@ using Lifecycle.Store.Descriptions;
 
 namespace VideoPlatform.Management.Audit;
 
-/// <summary>Finds the current titles and names of what audit entries mention by id.</summary>
+/// <summary>Finds the latest titles and names of what audit entries mention by id.</summary>
 public sealed class AuditNames(LifecycleDatabase database)
 {
     /// <summary>Callers choose the ids of streams, so a stream can have the id of anything else.</summary>
@@ -19,7 +19,14 @@ public sealed class AuditNames(LifecycleDatabase database)
         union all select '{StreamPrefix}' || id, title, null from streams where id = any($2)
         """;
 
-    /// <summary>Returns the entries with their names, after one query for all of them.</summary>
+    /// <summary>These rows are removed when they are deleted, so their last name is only in the log. An erasure removes it there.</summary>
+    private const string DeletedNames = """
+        select distinct on (resource_id) resource_id, details ->> 'name' from audit_log
+        where resource_id = any($1) and action in ('playlist.delete', 'channel.delete', 'group.delete')
+        order by resource_id, id desc
+        """;
+
+    /// <summary>Returns the entries with their names, after two queries for all of them.</summary>
     public async Task<List<AuditEntry>> AddToAsync(IReadOnlyList<AuditEntry> entries, CancellationToken ct)
     {
         string[] ids = [.. entries.SelectMany(entry => (string[])[entry.ResourceId, $"{entry.ActorId}", .. entry.Details.Values])];
@@ -27,10 +34,16 @@ public sealed class AuditNames(LifecycleDatabase database)
         var rows = await database.Source.ListAsync(
             Names,
             [uuids, ids],
-            row => (Id: row.GetString(0), Name: OwnerFields.TitleOf(row.GetNullable<string>(1), row.GetNullable<string>(2))),
+            row => (Id: row.GetString(0), Name: (string?)OwnerFields.TitleOf(row.GetNullable<string>(1), row.GetNullable<string>(2))),
             ct
         );
-        var names = rows.ToLookup(row => row.Id, row => row.Name, StringComparer.Ordinal);
+        var deleted = await database.Source.ListAsync(
+            DeletedNames,
+            [ids.Except(rows.Select(row => row.Id), StringComparer.Ordinal).ToArray()],
+            row => (Id: row.GetString(0), Name: row.GetNullable<string>(1)),
+            ct
+        );
+        var names = rows.Concat(deleted).ToLookup(row => row.Id, row => row.Name, StringComparer.Ordinal);
         return
         [
             .. entries.Select(entry =>

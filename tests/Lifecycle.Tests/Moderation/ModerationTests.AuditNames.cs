@@ -16,12 +16,32 @@ public sealed partial class ModerationTests
         var job = await LastAsync();
         Assert.Equal(("Cells", "Cells"), (At(job, "resource_name"), At(job, "detail_names.video")));
 
-        var playlist = At(await SendAsync(_owner, "POST playlists", 201, new { title = "Biology" }), "id");
+        await SendAsync(_owner, "POST playlists", 201, new { title = "Biology" });
         Assert.Equal("Biology", At(await LastAsync(), "resource_name"));
-        await SendAsync(_owner, $"DELETE playlists/{playlist}", 204);
-        Assert.False((await LastAsync()).TryGetProperty("resource_name", out _));
 
         async Task<System.Text.Json.JsonElement> LastAsync() =>
             (await SendAsync(_admin, $"GET audit?actor={_owner.Id}&limit=1")).GetProperty("entries")[0];
+    }
+
+    [Fact]
+    public async Task Earlier_audit_entries_of_a_deleted_course_have_its_last_title()
+    {
+        var playlist = At(await SendAsync(_owner, "POST playlists", 201, new { title = "Biology" }), "id");
+        await SendAsync(_owner, $"DELETE playlists/{playlist}", 204);
+        Assert.Equal("Biology", await CreatedAsync());
+
+        await SendAsync(_owner, $"POST trash/{playlist}/restore", 204);
+        await SendAsync(_owner, $"PATCH playlists/{playlist}", 200, new { title = "Cells" });
+        Assert.Equal("Cells", await CreatedAsync());
+
+        await SendAsync(_owner, $"DELETE playlists/{playlist}", 204);
+        await SendAsync(_owner, $"DELETE trash/{playlist}", 204);
+        Assert.Equal("Cells", await CreatedAsync());
+
+        async Task<string?> CreatedAsync() =>
+            At(
+                (await SendAsync(_admin, $"GET audit?resource={playlist}&action=playlist.create")).GetProperty("entries")[0],
+                "resource_name"
+            );
     }
 }
