@@ -39,6 +39,9 @@ public sealed record Catalogue
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsArchived { get; init; }
 
+    /// <summary>The names of the renditions that the archiving left out.</summary>
+    public IReadOnlyList<string>? RemovedRenditions { get; init; }
+
     public StoredObject? Poster { get; init; }
 
     public Storyboard? Storyboard { get; init; }

@@ -39,6 +39,7 @@ internal sealed class ArchiveTask(
         await new DecodingTrial(ffmpeg).RunAsync(plan, plan.Normalized?.PathIn(scratch) ?? source.File.Path, scratch, ct);
 
         var served = FinalizeTask.Read(documents);
+        var removed = served.Catalogue.Video.SkipLast(1).Concat(served.Catalogue.Alternatives ?? []);
         var catalogue = served.Catalogue with
         {
             Version = task.Version,
@@ -46,6 +47,7 @@ internal sealed class ArchiveTask(
             Alternatives = null,
             Optimization = null,
             IsArchived = true,
+            RemovedRenditions = [.. removed.Select(rendition => rendition.Name)],
         };
         return await finalizer.PublishAsync(context, served with { Catalogue = catalogue }, documents.Media);
     }

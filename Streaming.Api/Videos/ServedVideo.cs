@@ -27,6 +27,7 @@ public sealed class ServedVideo
     private readonly ServedText? _dash;
     private readonly ServedText? _storyboard;
     private readonly ServedVideo[] _kept;
+    private readonly IReadOnlyList<string> _removed;
 
     private ServedVideo(Catalogue catalogue, PublishedVideo video, EdgeCopy? edge, ServedVideo[] kept)
     {
@@ -44,6 +45,7 @@ public sealed class ServedVideo
         ];
         PresentedSubtitles[] subtitles = [.. TextTracks.Where(each => !each.Track.IsDescriptions)];
         IsArchived = catalogue.IsArchived;
+        _removed = catalogue.RemovedRenditions ?? [];
         var presentation = Presentation.Of(catalogue) with { Subtitles = subtitles, HidesClosedCaptions = video.HidesClosedCaptions };
         if (!video.Resource.Visibility.NeedsToken())
         {
@@ -171,6 +173,9 @@ public sealed class ServedVideo
 
     /// <summary>Whether it has this segment. Does not say who can load it.</summary>
     public bool Has(string segmentId) => _segments.ContainsKey(segmentId);
+
+    /// <summary>Whether this is the name of a playlist that an archiving has removed.</summary>
+    public bool WasRemoved(string name) => _removed.Any(track => name == track || name == track + TrackName.IFramesSuffix);
 
     /// <returns>Null if the grant allows no track.</returns>
     public ServedText? Multivariant(PlaybackGrant? grant) => grant is null ? _multivariant : _private?.Multivariant(grant);

@@ -126,9 +126,9 @@ public sealed class VideoEndpoints(
     /// <summary>An address of a rendition that an archiving has removed brings it back.</summary>
     private Task SendPlaylistAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant)
     {
-        var playlist = video.FindPlaylist(VersionedName.Parse(context.TrackName()).Rest, grant);
-        uses.Add(context.Request, Guid.ParseExact(context.RouteValue("videoId"), "D"), isPlayed: playlist is null);
-        return SendAsync(context, video, playlist, grant, Problems.UnknownTrack);
+        var name = VersionedName.Parse(context.TrackName()).Rest;
+        uses.Add(context.Request, Guid.ParseExact(context.RouteValue("videoId"), "D"), isPlayed: video.WasRemoved(name));
+        return SendAsync(context, video, video.FindPlaylist(name, grant), grant, Problems.UnknownTrack);
     }
 
     /// <summary>A player loads the first two segments before anyone presses Play, so only a later one ends an archiving.</summary>

@@ -346,6 +346,10 @@ public sealed class Library : IAsyncDisposable
     public Task<long> ViewsAsync(Guid id) =>
         _database.Source.ScalarAsync<long>("select count from video_views where video_id = $1", [id], Ct);
 
+    /// <returns>Whether the video's archiving should end. Empty until a use has been noted.</returns>
+    public Task<List<bool>> WakesAsync(Guid id) =>
+        _database.Source.ListAsync("select wakes from video_uses where video_id = $1", [id], row => row.GetBoolean(0), Ct);
+
     public Task RemoveObjectAsync(string key) => _objects.DeleteAsync([key], default);
 
     public async Task DeleteAsync(Guid id) =>
@@ -378,7 +382,11 @@ public sealed class Library : IAsyncDisposable
             ],
             Ct
         );
-        await transaction.Connection.ExecuteAsync("update videos set version = $2 where id = $1", [id, catalogue.Version], Ct);
+        await transaction.Connection.ExecuteAsync(
+            "update videos set version = $2, is_archived = $3 where id = $1",
+            [id, catalogue.Version, catalogue.IsArchived],
+            Ct
+        );
         // A second version causes no transition, because the video is already READY.
         await transaction.MoveAsync(video, VideoTrigger.OutputsVerified, null, default);
         await transaction.CommitAsync(default);

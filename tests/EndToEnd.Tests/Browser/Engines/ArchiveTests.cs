@@ -54,6 +54,8 @@ public sealed class ArchiveTests(Platform platform)
         );
         await viewer.VideoAsync("video.ended && video.videoHeight === 360");
         Assert.Empty(viewer.Errors);
+        const string Removed = "select catalogue ->> 'removedRenditions' from video_versions where video_id = $1 and version = 2";
+        Assert.Equal("[\"360p\"]", await platform.Store.ScalarAsync<string>(Removed, video));
     }
 
     [Fact]
