@@ -63,10 +63,14 @@ internal static class SessionActions
 
     private static void MapLinks(RouteGroupBuilder links)
     {
-        links.MapPost("/forgot", async (HttpContext context, PlatformApi api, [FromForm] string email) =>
+        links.MapPost("/forgot", async (HttpContext context, PlatformApi api, [FromForm] string email, [FromForm] string? next) =>
         {
             using var requested = await api.SendAsync(HttpMethod.Post, "/api/v1/auth/password-reset", new { email });
-            return context.Done("Check your mail", "/web/forgot?sent=1");
+            ResetDestination.Keep(context, next);
+            return context.Done(
+                "Check your mail",
+                $"/web/forgot?sent=1{(next is { Length: > 0 } ? $"&next={Uri.EscapeDataString(next)}" : "")}"
+            );
         });
         links.MapPost("/check", async (PlatformApi api, [FromForm] string token) =>
             Results.Json(await api.SendAsync<CheckedLink>(HttpMethod.Post, "/api/v1/auth/link", new { token }))
@@ -76,7 +80,8 @@ internal static class SessionActions
         );
         links.MapPost("/reset", async (HttpContext context, PlatformApi api, [FromForm] string token, [FromForm] string password) =>
             context.SignIn(
-                await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/password-reset/confirm", new { token, password })
+                await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/password-reset/confirm", new { token, password }),
+                ResetDestination.Take(context)
             )
         );
         links.MapPost("/verify", async (HttpContext context, PlatformApi api, [FromForm] string token) =>

@@ -51,4 +51,22 @@ public sealed class SignInToContinueTests(Site site) : IClassFixture<Site>
         var provider = document.QuerySelector("a.provider")!.GetAttribute("href")!;
         Assert.Equal($"/web/sso?next=/videos/{Id}?tab=edit", Uri.UnescapeDataString(provider));
     }
+
+    [Theory]
+    [InlineData("/watch/1?t=5", "videoplatform-after-reset=%2Fwatch%2F1%3Ft%3D5; max-age=3600; path=/web/links/reset;")]
+    [InlineData("//other.example/", "videoplatform-after-reset=; max-age=0;")]
+    public async Task Asking_for_a_reset_link_keeps_the_address_if_it_is_of_this_site(string next, string cookie)
+    {
+        site.Answer("/api/v1/auth/options", 200, """{"registration":"open","email_domains":[],"password_login":true,"mail":true}""");
+        site.Answer("/api/v1/auth/password-reset", 202, "{}");
+        var query = $"?next={Uri.EscapeDataString(next)}";
+        using var signIn = new HtmlParser().ParseDocument((await site.OpenAsync($"/sign-in{query}", isSignedIn: false)).Html);
+        var forgot = signIn.QuerySelector("a[href^='/web/forgot']")!.GetAttribute("href")!;
+        using var form = new HtmlParser().ParseDocument((await site.OpenAsync(forgot, isSignedIn: false)).Html);
+        Assert.Equal(next, form.QuerySelector("main [name=next]")?.GetAttribute("value"));
+
+        using var asked = await site.PostAsync("/web/links/forgot", forgot, ("email", "ada@school.example"), ("next", next));
+
+        Assert.Contains(asked.Headers.GetValues("Set-Cookie"), each => each.StartsWith(cookie, StringComparison.Ordinal));
+    }
 }

@@ -37,13 +37,14 @@ public sealed class OrganisationTests(Platform platform, Organisation organisati
         await page.GotoAsync(invitation);
         await Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("already used");
 
-        await page.GotoAsync("/sign-in");
+        await page.GotoAsync("/jobs?status=dead");
         await person.FollowAsync("Forgot your password?");
-        await page.ArrivesAsync("/web/forgot");
+        await Expect(page.Locator("h1")).ToHaveTextAsync("Reset your password");
         await person.TypeAsync(page.GetByLabel("Email"), Email);
         await person.PressAsync("Send a link");
         await Expect(page.Locator("h1")).ToHaveTextAsync("Check your mail");
         await ChoosePasswordAsync(person, await organisation.Mail.LinkAsync(Email), "Set a new password", "the second password");
+        Assert.EndsWith("/jobs?status=dead", page.Url, StringComparison.Ordinal);
 
         await admin.Page.GotoAsync($"/users?q={_name}");
         await admin.PressAsync($"Actions for {Email}");
