@@ -49,14 +49,20 @@ public sealed class CoursePageTests(Site site) : IClassFixture<Site>
     [InlineData($"/watch/{Id}?list={Id}", $"class=\"next\" href=\"/watch/{Second}?list={Id}")]
     [InlineData($"/embed/playlists/{Id}", $"class=\"next\" href=\"/embed/playlists/{Id}?v={Second}")]
     [InlineData($"/authors/{Id}", $"/playlists/{Id}")]
+    [InlineData($"/authors/{Id}", "<img src=\"/cover.jpg\"")]
     [InlineData($"/videos/{Id}?tab=chapters", ">1:01.5 &lt;script")]
     public async Task Each_page_leads_on_and_shows_texts_as_text(string page, string expected)
     {
         site.Answer("/api/v1/playlists", 200, $$"""{"playlists":[{{Playlist}}]}""");
-        site.Answer("/api/v1/courses", 200, $$"""{"courses":[{"id":"{{Id}}","title":"{{Markup}}","editable":true}]}""");
+        const string Course = $$"""{"id":"{{Id}}","title":"{{Markup}}","editable":true,"cover":"/cover.jpg"}""";
+        site.Answer("/api/v1/courses", 200, $$"""{"courses":[{{Course}}]}""");
         site.Answer($"/api/v1/playlists/{Id}", 200, Playlist);
         site.Answer($"/api/v1/public/playlists/{Id}", 200, Playlist);
-        site.Answer($"/api/v1/public/authors/{Id}", 200, $$"""{"display_name":"{{Markup}}","playlists":[{{Playlist}}],"videos":[]}""");
+        site.Answer(
+            $"/api/v1/public/authors/{Id}",
+            200,
+            $$"""{"display_name":"{{Markup}}","playlists":[{{Playlist}}],"courses":[{{Course}}],"videos":[]}"""
+        );
         site.Answer("/api/v1/videos", 200, Fixtures.Videos);
         site.Answer($"/api/v1/videos/{Id}", 200, Fixtures.Video);
         site.Answer($"/api/v1/videos/{Id}/chapters", 200, $$"""{"origin":"file","chapters":[{"start":61.5,"title":"{{Markup}}"}]}""");

@@ -34,7 +34,11 @@ public sealed record SharedInfo(PlaylistInfo? Playlist, Video? Video)
 
 public sealed record AuthorInfo(Guid Id, string? DisplayName);
 
-public sealed record AuthorListing(string DisplayName, IReadOnlyList<PlaylistInfo> Playlists, IReadOnlyList<Video> Videos, string? Next);
+public sealed record AuthorListing(string DisplayName, IReadOnlyList<PlaylistInfo> Playlists, IReadOnlyList<Video> Videos, string? Next)
+{
+    /// <summary>The playlists with their covers. Null from a server of an earlier release.</summary>
+    public IReadOnlyList<CourseInfo>? Courses { get; init; }
+}
 
 public sealed record ChapterInfo(double Start, string Title);
 

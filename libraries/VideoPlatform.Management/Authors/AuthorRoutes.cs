@@ -13,11 +13,13 @@ public sealed record ProfileBody([property: Field(FieldSyntax.Trimmed)] string? 
 public sealed record PlaylistSummary(Guid Id, string Title);
 
 /// <param name="Playlists">The newest 100, on the first page only.</param>
+/// <param name="Courses">The same playlists with their covers and numbers of lessons, and without their author.</param>
 /// <param name="Next">The value of `after` for the next page of videos; absent on the last page.</param>
 public sealed record AuthorBody(
     Guid Id,
     string DisplayName,
     IReadOnlyList<PlaylistSummary> Playlists,
+    IReadOnlyList<CourseBody> Courses,
     IReadOnlyList<PublicVideoBody> Videos,
     string? Next
 );
@@ -64,7 +66,9 @@ internal static partial class AuthorRoutes
             .WithExample(
                 $$"""
                 {"id":"{{Example.User}}","display_name":"Biology Department",
-                 "playlists":[{"id":"{{Example.Entry}}","title":"Biology 101"}],"videos":[]}
+                 "playlists":[{"id":"{{Example.Entry}}","title":"Biology 101"}],"videos":[],
+                 "courses":[{"id":"{{Example.Entry}}","kind":"playlist","title":"Biology 101","lessons":12,"new_lessons":0,"finished":0,
+                             "editable":false,"is_live":false,"url":"http://localhost:8080/playlists/{{Example.Entry}}"}]}
                 """
             );
     }
@@ -98,6 +102,7 @@ internal static partial class AuthorRoutes
         AuthorStore authors,
         PlaylistStore playlists,
         CourseLists courses,
+        CourseSummaries summaries,
         VideoLists videos,
         ListTokens tokens,
         CancellationToken ct
@@ -118,10 +123,13 @@ internal static partial class AuthorRoutes
         var listed = await videos.ListAsync(all.FindableBy(visitor) with { OwnerId = id }, page.After, page.Asked, ct);
         var granted = all.Among((await videos.GrantedAsync(visitor, ct)).Keys);
         var (shown, next) = page.Cut((await videos.AddGrantedAsync(listed, granted, visitor, page.After, page.Asked, ct)).Videos);
+        var found = after is null ? await PlaylistsAsync(id, visitor, playlists, courses, ct) : [];
+        var summaryOf = await summaries.ReadAsync(visitor, found, [], request, ct);
         AuthorBody body = new(
             id,
             author.DisplayName,
-            after is null ? await PlaylistsAsync(id, visitor, playlists, courses, ct) : [],
+            [.. found.Select(each => new PlaylistSummary(Guid.Parse(each.Id), each.Title))],
+            [.. found.Select(each => CourseBody.Of(each, "playlist", summaryOf(each.Id), null, caller, request))],
             PublicPlaylistRoutes.Watchable(shown, await tokens.SignAsync(visitor, shown, ct), request),
             next
         );
@@ -130,7 +138,7 @@ internal static partial class AuthorRoutes
     }
 
     /// <summary>Authors see their own page as others do, without their private playlists.</summary>
-    private static async Task<PlaylistSummary[]> PlaylistsAsync(
+    private static async Task<ListedCourse[]> PlaylistsAsync(
         Guid authorId,
         Principal visitor,
         PlaylistStore playlists,
@@ -140,9 +148,9 @@ internal static partial class AuthorRoutes
     {
         var listed = await playlists.ListAsync(authorId, visitor.Findable(), null, MaxPlaylists, ct);
         var (mine, _) = await courses.ListAsync(visitor, new(CourseScope.Mine, OwnerId: authorId), null, MaxPlaylists, ct);
-        var granted = mine.Where(each => each.Role is not null).Select(each => new PlaylistSummary(Guid.Parse(each.Id), each.Title));
-        var both = granted.Union(listed.Select(each => new PlaylistSummary(each.Id, each.Title)));
-        return [.. both.OrderByDescending(each => each.Id).Take(MaxPlaylists)];
+        var open = listed.Select(each => new ListedCourse($"{each.Id}", each.Title, authorId, null));
+        var both = mine.Where(each => each.Role is not null).UnionBy(open, each => each.Id, StringComparer.Ordinal);
+        return [.. both.OrderByDescending(each => Guid.Parse(each.Id)).Take(MaxPlaylists)];
     }
 
     [GeneratedRegex(@"\S@\S+\.\S", RegexOptions.None, 1000)]

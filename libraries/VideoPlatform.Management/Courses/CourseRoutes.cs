@@ -25,6 +25,27 @@ public sealed record CourseBody(string Id, string Kind, string Title, string Url
 
     /// <summary>Whether a channel is on air.</summary>
     public bool IsLive { get; init; }
+
+    internal static CourseBody Of(
+        ListedCourse course,
+        string kind,
+        CourseSummary summary,
+        Author? author,
+        Caller? caller,
+        HttpRequest request
+    )
+    {
+        var url = $"{VideoAddresses.OriginOf(request)}/{(kind == "channel" ? "live" : "playlists")}/{course.Id}";
+        return new(course.Id, kind, course.Title, url, author, course.Role?.Name())
+        {
+            Lessons = summary.Lessons,
+            NewLessons = summary.NewLessons,
+            Finished = summary.Finished,
+            Cover = summary.Cover,
+            Editable = course.Role == GrantRole.Editor || course.OwnerId == caller?.UserId,
+            IsLive = summary.IsLive,
+        };
+    }
 }
 
 /// <param name="Courses">A page of playlists, newest first. The first page also has the newest 100 granted channels.</param>
@@ -103,22 +124,11 @@ internal static class CourseRoutes
         var authorOf = await authors.FindAllAsync(shown.Concat(channels).Select(course => (Guid?)course.OwnerId), ct);
         var summaryOf = await summaries.ReadAsync(Caller.PrincipalOf(caller), shown, channels, request, ct);
         request.HttpContext.Response.Headers.CacheControl = "private, no-store";
-        CoursesBody body = new([.. BodiesOf(channels, "channel", "live"), .. BodiesOf(shown, "playlist", "playlists")], next);
+        CoursesBody body = new([.. BodiesOf(channels, "channel"), .. BodiesOf(shown, "playlist")], next);
         return PlainJson.Answer(body, CourseJson.Default.CoursesBody);
 
-        IEnumerable<CourseBody> BodiesOf(IEnumerable<ListedCourse> listed, string kind, string path) =>
-            from course in listed
-            let summary = summaryOf(course.Id)
-            let url = $"{VideoAddresses.OriginOf(request)}/{path}/{course.Id}"
-            select new CourseBody(course.Id, kind, course.Title, url, authorOf(course.OwnerId), course.Role?.Name())
-            {
-                Lessons = summary.Lessons,
-                NewLessons = summary.NewLessons,
-                Finished = summary.Finished,
-                Cover = summary.Cover,
-                Editable = course.Role == GrantRole.Editor || course.OwnerId == caller?.UserId,
-                IsLive = summary.IsLive,
-            };
+        IEnumerable<CourseBody> BodiesOf(IEnumerable<ListedCourse> listed, string kind) =>
+            listed.Select(course => CourseBody.Of(course, kind, summaryOf(course.Id), authorOf(course.OwnerId), caller, request));
     }
 
     private static CourseScope? ScopeOf(string? name) =>

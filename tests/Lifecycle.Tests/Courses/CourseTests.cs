@@ -55,6 +55,9 @@ public sealed partial class CourseTests(SharedStore shared) : IClassFixture<Shar
         Assert.Equal([videos[0]], Ids(await SendAsync(_stranger, page)));
         Assert.Equal([videos[1], videos[0]], Ids(await SendAsync(_member, page)));
         Assert.Equal([listed], Ids(await SendAsync(_member, page), "playlists"));
+        Assert.Equal([listed], Ids(await SendAsync(_stranger, page), "courses"));
+        Assert.Equal("2", At(await SendAsync(_stranger, page), "courses.0.lessons")); // the public and the unlisted one
+        Assert.Equal("3", At(await SendAsync(_member, page), "courses.0.lessons"));
 
         await SendAsync(_owner, "PUT profile", 200, new { display_name = "" });
         await SendAsync(_stranger, page, 404);
