@@ -13,6 +13,7 @@ import { forgetPositions } from './positions.ts';
 import { post } from './post.js';
 import './reorder.ts';
 import { chooseAll, chooseNone, chosen, countChosen } from './selection.ts';
+import './sideways.ts';
 import './sign-in.ts';
 import { t } from './texts.js';
 import { readable } from './times.js';

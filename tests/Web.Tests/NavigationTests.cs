@@ -1,5 +1,6 @@
 using System.Net;
 using System.Reflection;
+using AngleSharp.Html.Parser;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components;
 
@@ -9,6 +10,21 @@ public sealed class NavigationTests(Site site) : IClassFixture<Site>
 {
     private const string Reports = "/api/v1/reports";
     private const string Page = $"/watch/{Fixtures.Id}/report";
+
+    [Theory]
+    [InlineData("/library/captions", "/api/v1/captions/needed", """{"videos":[]}""")]
+    [InlineData("/trash", "/api/v1/trash", """{"entries":[],"days":30}""")]
+    public async Task A_tab_of_the_library_leads_to_all_others(string page, string asked, string empty)
+    {
+        site.Answer("/api/v1/auth/me", 200, Fixtures.Me);
+        site.Answer(asked, 200, empty);
+
+        using var document = new HtmlParser().ParseDocument((await site.OpenAsync(page)).Html);
+
+        var tabs = document.QuerySelectorAll(".tabs a").Select(link => link.GetAttribute("href"));
+        Assert.Equal(["/library", "/library?scope=shared", "/library/captions", "/trash"], tabs);
+        Assert.Equal(page, Assert.Single(document.QuerySelectorAll(".tabs [aria-current]")).GetAttribute("href"));
+    }
 
     [Theory]
     [InlineData("viewer", false, false)]

@@ -57,8 +57,9 @@ public static class LiveSlots
         {
             return new(
                 false,
-                $"The pool is full: {sessions} live {(sessions == 1 ? "session holds" : "sessions hold")} "
-                    + $"{held} of {slots} {(slots == 1 ? "slot" : "slots")}."
+                sessions != 1 ? $"The pool is full: {sessions} live sessions hold {held} of {slots} slots."
+                    : slots != 1 ? $"The pool is full: 1 live session holds {held} of {slots} slots."
+                    : "The pool is full: 1 live session holds its only slot."
             );
         }
 

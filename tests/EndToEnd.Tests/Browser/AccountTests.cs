@@ -6,6 +6,42 @@ namespace EndToEnd.Tests.Browser;
 [Trait("Category", "Browser")]
 public sealed class AccountTests(Platform platform)
 {
+    [Fact]
+    public async Task The_password_is_changed_and_the_account_deleted_in_dialogs_by_keyboard()
+    {
+        const string Password = "a second long password";
+        using var account = await Account.NewAsync(platform);
+        await using var visitor = await Visitor.OpenAsync(platform, account, Device.Keyboard);
+        var dialog = visitor.Page.Locator("dialog[open]");
+        await visitor.Page.GotoAsync("/account");
+        await Assertions.Expect(visitor.Page.Locator("[type=password]:visible")).ToHaveCountAsync(0);
+
+        await visitor.PressAsync("Change the password");
+        await visitor.TypeAsync(dialog.GetByLabel("Current password"), Account.Password);
+        await visitor.TypeAsync(dialog.GetByLabel("New password"), Password);
+        await visitor.Page.Keyboard.PressAsync("Enter");
+        await Assertions.Expect(visitor.Page.GetByText("The password has changed.")).ToBeVisibleAsync();
+
+        await visitor.Page.ReloadAsync();
+        await visitor.PressAsync("Delete the account");
+        await visitor.TypeAsync(dialog.GetByLabel("Your password"), Password);
+        await visitor.PressAsync("Delete my account");
+        await Assertions.Expect(visitor.Page.GetByText("The account was deleted.")).ToBeVisibleAsync();
+    }
+
+    [Fact]
+    public async Task On_a_phone_the_admins_sidebar_is_one_row_that_shows_the_current_page()
+    {
+        await using var admin = await Visitor.OpenAsync(platform);
+        await admin.SignInAsAdminAsync();
+        await admin.Page.SetViewportSizeAsync(390, 780);
+
+        await admin.Page.GotoAsync("/admin/audit");
+
+        await Assertions.Expect(admin.Page.Locator(".sidebar [aria-current]")).ToBeInViewportAsync(new() { Ratio = 1 });
+        Assert.InRange((await admin.Page.Locator(".sidebar").BoundingBoxAsync())!.Height, 24, 60);
+    }
+
     [Theory]
     [InlineData(Device.Mouse)]
     [InlineData(Device.Keyboard)]

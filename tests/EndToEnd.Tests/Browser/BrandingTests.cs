@@ -63,6 +63,14 @@ public sealed class BrandingTests(Platform platform) : IAsyncDisposable
             Assert.Empty(await Axe.FindingsAsync(page));
         }
 
+        using var owner = await Account.NewAsync(platform);
+        var lesson = await Engines.Lectures.UploadAsync(platform, owner);
+        var course = await owner.PostAsync("/api/v1/playlists", new { title = "7b", video_ids = new[] { lesson } });
+        var link = await owner.PostAsync("/api/v1/share-links", new { playlist_id = course.GetProperty("id") });
+        await page.SetViewportSizeAsync(390, 220);
+        await page.GotoAsync($"/embed/shared{new Uri($"{link.GetProperty("url")}").Fragment}");
+        var list = await page.Locator(".embed-list").BoundingBoxAsync();
+        Assert.True((await page.Locator("footer").BoundingBoxAsync())!.Y >= list!.Y + list.Height, "The site's links cover the lessons.");
         Assert.Empty(admin.Errors);
     }
 }

@@ -51,7 +51,7 @@ public sealed class TakedownTests(Platform platform)
         await admin.Page.GotoAsync("/admin/reports");
         var report = admin.Page.Locator($"li:has(a[href='/videos/{video}'])");
         await Assertions.Expect(report).ToContainTextAsync("It shows a password.");
-        await admin.PressAsync(report.Locator("summary"));
+        await admin.PressAsync(report.Locator("[command=show-modal]"));
         await admin.TypeAsync(report.GetByLabel("Reason"), "Confidential.");
         await admin.PressAsync(report.Locator("button.danger"));
         await Assertions.Expect(report).ToHaveCountAsync(0);
