@@ -75,7 +75,7 @@ public sealed class OrganisationTests(Platform platform, Organisation organisati
         await AllowAsync(person, isInvited ? $"other{_name}" : _name);
         await person.Page.ArrivesAsync("/library");
         await person.Page.GotoAsync("/account");
-        await Expect(person.Page.Locator(".heading > span")).ToHaveTextAsync(Email);
+        await Expect(person.Page.Locator(".heading h1 + span")).ToHaveTextAsync(Email);
         await Expect(person.Page.Locator("[type=password]")).ToHaveCountAsync(0);
     }
 
