@@ -26,7 +26,8 @@ public sealed class AccountTests(Platform platform)
         await visitor.PressAsync("Delete the account");
         await visitor.TypeAsync(dialog.GetByLabel("Your password"), Password);
         await visitor.PressAsync("Delete my account");
-        await Assertions.Expect(visitor.Page.GetByText("The account was deleted.")).ToBeVisibleAsync();
+        await visitor.Page.ArrivesAsync("/");
+        await Assertions.Expect(visitor.Page.Locator("header").GetByText("Sign in")).ToBeVisibleAsync();
     }
 
     [Fact]
