@@ -12,5 +12,8 @@ public static class WorkerFeatures
     /// <summary>Applies a job's audio correction. The trigger <c>need_audio_correction</c> asks for it.</summary>
     public const string AudioCorrection = "feature:audio-correction";
 
-    public static IReadOnlyList<string> All { get; } = [FittedFrames, AudioCorrection];
+    /// <summary>Encodes only the frames that change, and repeats them.</summary>
+    public const string StillFrames = "feature:still-frames";
+
+    public static IReadOnlyList<string> All { get; } = [FittedFrames, AudioCorrection, StillFrames];
 }

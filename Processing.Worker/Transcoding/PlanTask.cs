@@ -65,7 +65,12 @@ public sealed class PlanTask(
         {
             AudioOrdinals = [.. OutlineBuilder.AudioTasks(plan).Select(each => each.Ordinal)],
             VideoEncoders = [.. plan.Video?.Renditions.Select(each => each.Encoding.Codec).Distinct() ?? []],
-            VideoFeatures = plan.Video?.Picture is { ChangesSize: true, FitsFrames: true } ? [WorkerFeatures.FittedFrames] : [],
+            VideoFeatures = plan.Video switch
+            {
+                { RepeatsStills: true } => [WorkerFeatures.StillFrames], // a worker that has it also fits frames
+                { Picture: { ChangesSize: true, FitsFrames: true } } => [WorkerFeatures.FittedFrames],
+                _ => [],
+            },
             AudioEncoders = [plan.Settings.AudioCodec],
         };
     }

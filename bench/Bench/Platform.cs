@@ -212,7 +212,9 @@ public sealed class Platform : IAsyncDisposable
 
     public Task<Guid> UploadAsync(string path, CancellationToken ct) => UploadAsync(path, idempotencyKey: null, ct);
 
-    public async Task<Guid> UploadAsync(string path, string? idempotencyKey, CancellationToken ct)
+    public Task<Guid> UploadAsync(string path, string? idempotencyKey, CancellationToken ct) => UploadAsync(Http, path, idempotencyKey, ct);
+
+    public static async Task<Guid> UploadAsync(HttpClient http, string path, string? idempotencyKey, CancellationToken ct)
     {
         await using FileStream file = new(path, FileMode.Open, FileAccess.Read, FileShare.Read, bufferSize: 0, useAsync: true);
         using StreamContent part = new(file, bufferSize: 1 << 20);
@@ -223,7 +225,7 @@ public sealed class Platform : IAsyncDisposable
             form.Headers.Add("Idempotency-Key", idempotencyKey);
         }
 
-        using var answer = await Http.PostAsync("/upload", form, ct);
+        using var answer = await http.PostAsync("/upload", form, ct);
         answer.EnsureSuccessStatusCode();
         using var body = JsonDocument.Parse(await answer.Content.ReadAsStringAsync(ct));
         return body.RootElement.GetProperty("videoId").GetGuid();

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Testing;
 
 namespace Bench;
 
@@ -29,38 +28,10 @@ internal static class PlatformStartBench
 
     private static async Task<(double Healthy, double Ended)> OnceAsync(Session session, CancellationToken ct)
     {
-        var endpoints = Path.Combine(session.Scratch, "endpoints.json"); // written when everything is healthy
-        File.Delete(endpoints);
         var started = Stopwatch.GetTimestamp();
-        using var run = Process.Start(
-            new ProcessStartInfo("./run", ["--ephemeral", "--endpoints", endpoints]) { RedirectStandardOutput = true }
-        )!;
-        var output = run.StandardOutput.ReadToEndAsync(CancellationToken.None);
-        double healthy;
-        long asked;
-        try
-        {
-            while (!File.Exists(endpoints))
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ct);
-                if (run.HasExited)
-                {
-                    throw new InvalidOperationException($"./run ended with {run.ExitCode}: {await output}");
-                }
-            }
-
-            healthy = Stopwatch.GetElapsedTime(started).TotalSeconds;
-        }
-        finally
-        {
-            asked = Stopwatch.GetTimestamp();
-            if (!run.HasExited)
-            {
-                await Signals.SendAsync("TERM", run.Id);
-                await run.WaitForExitAsync(CancellationToken.None);
-            }
-        }
-
-        return (healthy, Stopwatch.GetElapsedTime(asked).TotalSeconds);
+        var run = await RunScript.StartAsync(session, ".", [], [], ct);
+        var healthy = Stopwatch.GetTimestamp();
+        await run.DisposeAsync();
+        return (Stopwatch.GetElapsedTime(started, healthy).TotalSeconds, Stopwatch.GetElapsedTime(healthy).TotalSeconds);
     }
 }

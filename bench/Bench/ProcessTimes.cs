@@ -60,20 +60,20 @@ public static class ProcessTimes
         var period = TimeSpan.FromSeconds(0.4);
         for (var i = 0; i < 50; i++)
         {
-            var before = BusySeconds();
+            var before = MachineSeconds();
             await Task.Delay(period, TimeProvider.System, ct);
-            if (BusySeconds() - before < period.TotalSeconds / 4)
+            if (MachineSeconds() - before < period.TotalSeconds / 4)
             {
                 return true;
             }
         }
 
         return false;
-
-        // The first line is "cpu USER NICE SYSTEM ...".
-        static double BusySeconds() =>
-            Seconds(File.ReadLines("/proc/stat").First().Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..4]);
     }
+
+    /// <summary>CPU seconds of the whole machine. The first line of the file is "cpu USER NICE SYSTEM ...".</summary>
+    public static double MachineSeconds() =>
+        Seconds(File.ReadLines("/proc/stat").First().Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..4]);
 
     /// <summary>Reads a line of /proc/PID/FILE in bytes: VmRSS is the current memory, VmHWM the maximum so far.</summary>
     public static long Bytes(int pid, string line, string file = "status") =>

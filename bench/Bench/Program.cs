@@ -2,12 +2,14 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using Bench;
 using Bench.Latency;
+using Bench.Lectures;
 using Bench.Quality;
 
 // ./bench/run NAME [--quick] runs one benchmark and prints its figures. The last line is NAME RATIO.
 Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new(StringComparer.Ordinal)
 {
     ["transcode"] = TranscodeBench.RunAsync,
+    ["lectures"] = LecturesBench.RunAsync,
     ["first-frame"] = FirstFrameBench.RunAsync,
     ["seek"] = SeekBench.RunAsync,
     ["segments"] = SegmentsBench.RunAsync,

@@ -34,4 +34,7 @@ internal ref struct BitReader(ReadOnlySpan<byte> bytes)
         }
         throw new InvalidDataException("An Exp-Golomb code is too long.");
     }
+
+    /// <inheritdoc cref="ReadGolomb" path="/exception"/>
+    public int ReadSignedGolomb() => ReadGolomb() is var code && code % 2 == 0 ? -code / 2 : (code + 1) / 2;
 }

@@ -26,6 +26,16 @@ internal sealed class BitWriter
     /// <summary>Writes an unsigned Exp-Golomb code (ITU-T H.264, 9.1).</summary>
     public void WriteGolomb(int value) => Write(value + 1, (2 * int.Log2(value + 1)) + 1);
 
+    public void Copy(ref BitReader source, int count)
+    {
+        for (; count > 0; count--)
+        {
+            Write(source.Read(1), 1);
+        }
+    }
+
+    public void AlignWithOnes() => Write(-1, (8 - _pendingBits) % 8);
+
     /// <summary>Appends the rest of another unit, with its stop bit.</summary>
     /// <param name="unit">Without escapes.</param>
     /// <returns>The finished unit, with escapes.</returns>

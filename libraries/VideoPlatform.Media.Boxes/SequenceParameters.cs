@@ -13,10 +13,15 @@ internal sealed record SequenceParameters(int Level, int CodedWidth, int CodedHe
 
     public int Id { get; private init; }
 
+    public int Macroblocks => CodedWidth / MacroblockSize * (CodedHeight / MacroblockSize);
+
     public int FrameNumberBits { get; private init; }
 
     /// <summary>The size of the picture order count in a slice's header, or 0 if that has none.</summary>
     public int OrderBits { get; private init; }
+
+    /// <summary>The bit of the unescaped unit at which pic_order_cnt_type begins.</summary>
+    public int OrderPosition { get; private init; }
 
     /// <summary>Whether it has nothing that would change the frames of <see cref="AvcSplicer"/>.</summary>
     public bool AllowsSplice { get; private init; }
@@ -36,7 +41,7 @@ internal sealed record SequenceParameters(int Level, int CodedWidth, int CodedHe
             hasScalingLists = SkipScalingLists(ref bits);
         }
         var frameNumberBits = bits.ReadGolomb() + 4;
-        var orderBits = ReadOrderBits(ref bits);
+        var (orderPosition, orderBits) = (bits.Position, ReadOrderBits(ref bits));
         var references = bits.ReadGolomb();
         bits.Read(1); // gaps_in_frame_num_value_allowed_flag
         var (columns, rows) = (bits.ReadGolomb() + 1, bits.ReadGolomb() + 1);
@@ -48,6 +53,7 @@ internal sealed record SequenceParameters(int Level, int CodedWidth, int CodedHe
             Id = id,
             FrameNumberBits = frameNumberBits,
             OrderBits = orderBits ?? 0,
+            OrderPosition = orderPosition,
             AllowsSplice = !hasScalingLists && references > 0 && left + top == 0 && frameNumberBits <= 16 && orderBits <= 16,
         };
     }
@@ -60,8 +66,7 @@ internal sealed record SequenceParameters(int Level, int CodedWidth, int CodedHe
         {
             for (int left = bits.Read(1) * (list < 6 ? 16 : 64), scale = 8; left > 0 && scale != 0; left--)
             {
-                var code = bits.ReadGolomb();
-                scale = (scale + (code % 2 == 0 ? -code / 2 : (code + 1) / 2)) & 255;
+                scale = (scale + bits.ReadSignedGolomb()) & 255;
             }
         }
 

@@ -1,4 +1,3 @@
-using System.Text;
 using VideoPlatform.Media.Copying;
 using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Ffmpeg;
@@ -57,8 +56,7 @@ public sealed partial class ChunkEncoder
             await RunCleanlyAsync(CopyArguments.Rendition(plan, chunk, path), null);
             var (part, ticks) = await CopiedRendition.SplitAsync(plan, chunk, Path.Combine(workDir, CopyArguments.Picture), scratchDir, ct);
             await RunCleanlyAsync(ChunkArguments.Build(plan, chunk, path, chunk.SeekSeconds, coversHoles: false), progress);
-            var decoded = await OutputFile.ReadAsync(Path.Combine(workDir, ChunkArguments.FramesName), ct);
-            return TicksIn(Encoding.ASCII.GetString(decoded ?? [])).SequenceEqual(ticks)
+            return (await DecodedTicksAsync(workDir, ct) ?? []).SequenceEqual(ticks)
                 ? await ReadAsync(plan, chunk, [workDir], scratchDir, "", part, ct)
                 : throw new MediaUnusableException("The decoded frames differ from the copied ones.");
         }
@@ -79,10 +77,4 @@ public sealed partial class ChunkEncoder
             }
         }
     }
-
-    /// <param name="frames">Comments, and a line for each frame that begins with its stream, decode time and presentation time.</param>
-    private static IEnumerable<long> TicksIn(string frames) =>
-        from line in frames.Split('\n', StringSplitOptions.RemoveEmptyEntries)
-        where line[0] != '#'
-        select long.TryParse(line.Split(',').ElementAtOrDefault(2), out var time) ? time - OutputClock.ShiftTicks : -1;
 }

@@ -1,3 +1,4 @@
+using System.Text;
 using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Ffmpeg;
 
@@ -197,10 +198,11 @@ public sealed partial class ChunkEncoder(FfmpegRunner ffmpeg)
     )
     {
         List<TrackPart> parts = copied is null ? [] : [copied];
+        var decoded = plan.Video!.RepeatsStills ? await DecodedTicksAsync(workDirs[0], ct) : null;
         foreach (var rendition in plan.For(chunk).Video!.Renditions.Where(each => !each.IsCopied))
         {
             var encoded = workDirs.ConvertAll(workDir => Path.Combine(workDir, ChunkArguments.OutputName(rendition)));
-            parts.Add(await VideoSegmenter.SplitAsync(plan, chunk, rendition, encoded, scratchDir, ct));
+            parts.Add(await VideoSegmenter.SplitAsync(plan, chunk, rendition, encoded, decoded, scratchDir, ct));
         }
 
         EnsureAligned(parts);
@@ -222,6 +224,18 @@ public sealed partial class ChunkEncoder(FfmpegRunner ffmpeg)
             DecoderMessages = messages.Length > MaxMessageChars ? messages[^MaxMessageChars..] : messages,
         };
     }
+
+    /// <summary>Reads ffmpeg's list: comments, and a line for each frame that begins with its stream, decode time and presentation time.</summary>
+    /// <returns><see langword="null"/> if the run has made none.</returns>
+    private static async Task<List<long>?> DecodedTicksAsync(string workDir, CancellationToken ct) =>
+        await OutputFile.ReadAsync(Path.Combine(workDir, ChunkArguments.FramesName), ct) is { } list
+            ?
+            [
+                .. from line in Encoding.ASCII.GetString(list).Split('\n', StringSplitOptions.RemoveEmptyEntries)
+                where line[0] != '#'
+                select long.TryParse(line.Split(',').ElementAtOrDefault(2), out var time) ? time - OutputClock.ShiftTicks : -1,
+            ]
+            : null;
 
     /// <summary>Checks that all renditions have the same frames at the same times, as they come from one decode.</summary>
     private static void EnsureAligned(List<TrackPart> parts)

@@ -188,6 +188,10 @@ public sealed record VideoPlan
     /// </summary>
     public int? RepeatTicks { get; init; }
 
+    /// <summary>Whether only the frames that change are encoded. The others become repeats (ADR 86).</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool RepeatsStills { get; init; }
+
     public required PictureFormat Picture { get; init; }
 
     /// <summary>The best first. None is larger than the source.</summary>
@@ -381,6 +385,15 @@ public sealed record ChunkPlan(
 
     /// <summary>Set if two processes share the first segment of the opening (ADR 34).</summary>
     public HalfPlan? SecondHalf { get; init; }
+
+    /// <summary>Set if a viewer waits for this chunk, and halves would both decode it from the same key frame.</summary>
+    public int? DecoderThreads { get; init; }
+
+    /// <summary>
+    /// With <see cref="VideoPlan.RepeatsStills"/>, the times of the tiles and the poster. Every run encodes these frames, also one without
+    /// the images, so that a rendition has the same bytes whichever run makes it.
+    /// </summary>
+    public IReadOnlyList<long>? ImageTicks { get; init; }
 
     internal bool Has(RenditionPlan rendition) => Renditions?.Contains(rendition.Name) != false;
 }

@@ -74,7 +74,8 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             await ContentSniffer.CheckAsync(source.Path, ct); // before ffprobe parses the index
             var indexing = Mp4Times.ReadAsync(mp4, prober, source, settings.MaxFrames, ct);
             var sampling = PictureSamples.ReadAsync(prober, source, mp4, ct);
-            await Task.WhenAll(sampling, indexing);
+            var motion = SourceMotion.ReadAsync(ffmpeg, settings, source, ("mov", mp4.VideoStream, mp4.LastSeconds), mp4, workDir, ct);
+            await Task.WhenAll(sampling, indexing, motion);
             if (
                 await sampling is not { HasErrors: false, IsInterlaced: false, ChangesOnlyAspect: false } samples
                 || await indexing is not (var probe, { Frames: { Repeated: 0, Strays: 0 } } index)
@@ -82,7 +83,10 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             {
                 return null;
             }
-            SourceReading reading = new(probe, await SourceHeader.ReadAsync(source.Path, probe, ct), probe, samples, index);
+            SourceReading reading = new(probe, await SourceHeader.ReadAsync(source.Path, probe, ct), probe, samples, index)
+            {
+                Motion = await motion,
+            };
             Check(reading, isWhole: false);
             var plan = Assemble(source.Path, reading, settings);
             return reading.Header.ChangesSpeed ? null : plan with { Layout = mp4.LayoutOf(plan, index, probe.StartSeconds) };
@@ -128,10 +132,14 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         }
 
         var cuts = normalized is null && widening.Count == 0 ? CutIndex.For(probe, settings) : null;
-        var sampling = SampleAsync(prober, readPath, probe, normalized is null ? seconds : probe.DurationSeconds, ct);
+        seconds = normalized is null ? seconds : probe.DurationSeconds;
+        var sampling = SampleAsync(prober, readPath, probe, seconds, ct);
+        var motion = probe.Video is { } stream
+            ? SourceMotion.ReadAsync(ffmpeg, settings, new(readPath), (probe.Demuxer, stream.Index, seconds), null, workDir, ct)
+            : Task.FromResult<SourceMotion?>(null);
         var track = normalized is null && probe.Video is { } video ? header.Tracks.GetValueOrDefault(video.Index) : null;
         var indexing = PacketIndex.ReadAsync(prober, readPath, probe, sampling, cuts, track, settings.MaxFrames, ct);
-        await Task.WhenAll(sampling, indexing); // if both fail, the first one's reason is reported
+        await Task.WhenAll(sampling, indexing, motion); // if several fail, the first one's reason is reported
         var (samples, index) = (await sampling, await indexing);
         if (normalized?.EndTicks is { } end && index.Frames?.End < end)
         {
@@ -141,6 +149,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         {
             Normalized = normalized,
             Widening = widening,
+            Motion = await motion,
             Cover = await new CoverImage(ffmpeg, settings).ExtractAsync(path, original, workDir, scratchDir, ct),
         };
         Check(reading, original.Demuxer == "matroska" && await MatroskaHeader.IsWholeAsync(path, ct));

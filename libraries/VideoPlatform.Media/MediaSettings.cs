@@ -91,6 +91,10 @@ public sealed record MediaSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DropsRungs { get; init; }
 
+    /// <summary>Whether the ladder and the frames that are encoded depend on how much moves in the source (ADR 86).</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool FollowsContent { get; init; }
+
     /// <summary>Whether H.264 that is fit for streaming becomes the top rendition without encoding.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool CopiesVideo { get; init; }
@@ -135,6 +139,7 @@ public sealed record MediaSettings
         {
             FitsLadder = true,
             DropsRungs = !namesRungs,
+            FollowsContent = true,
             CopiesVideo = true,
             PrimesAudio = true,
             MeasuresAudio = true,

@@ -10,7 +10,7 @@ internal sealed record LadderPoint(double CpuSeconds, List<RatePoint> Renditions
 internal sealed record ClipCurves(QualityClip Clip, MediaPlan Plan, List<LadderPoint> First, List<LadderPoint> Peer)
 {
     /// <summary>PeerTube's options for x264, without its cap and with x264's own key frames.</summary>
-    private const string PeerRecipe = "-c:v libx264 -preset veryfast -b_strategy 1 -bf 16 -pix_fmt yuv420p -threads 1";
+    public const string PeerRecipe = "-c:v libx264 -preset veryfast -b_strategy 1 -bf 16 -pix_fmt yuv420p -threads 1";
 
     public double CpuRatio => First.Sum(each => each.CpuSeconds) / Peer.Sum(each => each.CpuSeconds);
 

@@ -24,18 +24,12 @@ internal static class CopyArguments
         var (matrix, primaries, transfer) = plan.Video!.Picture.Colours;
         var end = OutputClock.ShiftTicks + plan.OriginTicks + plan.Video.EndOf(chunk.FirstSegment + chunk.SegmentCount - 1);
         var filters =
-            $"{Metadata}sample_aspect_ratio=1/1:video_full_range_flag=0"
+            $"{ChunkArguments.Metadata}sample_aspect_ratio=1/1:video_full_range_flag=0"
             + $":matrix_coefficients={CodeOf(matrix)}:colour_primaries={CodeOf(primaries)}:transfer_characteristics={CodeOf(transfer)}"
-            + (plan.Video.Delay is null ? "" : $":{TickRate(plan.Video.FrameRate)}");
+            + (plan.Video.Delay is null ? "" : $":{ChunkArguments.TickRate(plan.Video.FrameRate)}");
         string[] options = ["-to", OutputClock.SecondsOfTicks(end), "-bsf:v", filters, "-tag:v", "avc1", .. _videoMuxer];
         return [.. Input(plan, sourcePath, chunk.SeekSeconds), .. Track(plan.Video.StreamIndex, options, Picture)];
     }
-
-    /// <summary>Filters that options of h264_metadata follow. SEI goes first, because that refuses any that is malformed.</summary>
-    public const string Metadata = "filter_units=remove_types=6,h264_metadata=";
-
-    /// <summary>Declares a frame rate to h264_metadata. A source can have none or a wrong one, and GStreamer times frames by it.</summary>
-    public static string TickRate(double frameRate) => $"tick_rate={2 * (int)Math.Round(frameRate * 1000)}/1000";
 
     /// <summary>ITU-T H.273 has the same numbers for these matrices, primaries and transfers.</summary>
     private static int CodeOf(string colours) =>

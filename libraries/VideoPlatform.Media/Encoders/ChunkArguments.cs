@@ -11,8 +11,14 @@ internal static class ChunkArguments
     public const string TilesName = "tiles.mjpeg";
     public const string PosterName = "poster.jpg";
 
-    /// <summary>Lists the decoded frames of a copied rendition, in place of encoding them.</summary>
+    /// <summary>Lists the decoded frames: see <see cref="FilterGraph.ListsFrames"/>.</summary>
     public const string FramesName = "frames.txt";
+
+    /// <summary>Filters that options of h264_metadata follow. SEI goes first, because that refuses any that is malformed.</summary>
+    public const string Metadata = "filter_units=remove_types=6,h264_metadata=";
+
+    /// <summary>Declares a frame rate to h264_metadata. A source can have none or a wrong one, and GStreamer times frames by it.</summary>
+    public static string TickRate(double frameRate) => $"tick_rate={2 * (int)Math.Round(frameRate * 1000)}/1000";
 
     public static string OutputName(RenditionPlan rendition) => $"{rendition.Name}.mp4";
 
@@ -45,34 +51,31 @@ internal static class ChunkArguments
         {
             IsHalf = isHalf,
             AllowsBFrames = video.Delay is null || video.Delay >= EncoderProfile.ReorderDepth * video.MaxFrameGap,
-            DeclaresRate = video.Delay is not null,
+            DeclaresRate = video.Delay is not null && !video.RepeatsStills,
         };
         return
         [
             .. FfmpegArguments.Quiet,
             .. plan.For(chunk).CopiesTop ? ["-xerror"] : Array.Empty<string>(), // or the decoder conceals some damage silently
-            .. Input(plan, sourcePath, seekSeconds),
+            .. Input(plan, sourcePath, seekSeconds, chunk.DecoderThreads),
             "-filter_complex",
             FilterGraph.Build(plan, chunk, coversHoles),
-            .. video.Renditions.SelectMany((rendition, index) => chunk.Has(rendition) ? Rendition(rendition, index) : []),
+            .. FilterGraph.ListsFrames(plan, chunk, coversHoles)
+                ? [.. Output(FilterGraph.FramesLabel), "-c:v", "wrapped_avframe", "-f", "framecrc", FramesName]
+                : Array.Empty<string>(),
+            .. video.Renditions.SelectMany((each, index) => chunk.Has(each) && !each.IsCopied ? Encode(each, index) : []),
             .. chunk.TileTicks.Count > 0 ? Image(FilterGraph.TilesLabel, TilesName, 5, mode) : [],
             .. chunk.PosterTick is not null ? Image(FilterGraph.PosterLabel, PosterName, 3, mode) : [],
         ];
 
-        IEnumerable<string> Rendition(RenditionPlan rendition, int index) =>
-            [
-                "-map",
-                $"[{FilterGraph.RenditionLabel(index)}]",
-                "-fps_mode",
-                mode,
-                "-enc_time_base",
-                $"1/{VideoPlan.Timescale}",
-                .. rendition.IsCopied ? ["-c:v", "wrapped_avframe", "-f", "framecrc", FramesName] : Encode(rendition),
-            ];
+        string[] Output(string label) => ["-map", $"[{label}]", "-fps_mode", mode, "-enc_time_base", $"1/{VideoPlan.Timescale}"];
 
-        IEnumerable<string> Encode(RenditionPlan rendition) =>
+        IEnumerable<string> Encode(RenditionPlan rendition, int index) =>
             [
+                .. Output(FilterGraph.RenditionLabel(index)),
                 .. profile.Video(rendition, video.FrameRate, video.Picture.Colours),
+                // x264 must spend bits by the frames' real times, and then declares no frame rate itself.
+                .. video.RepeatsStills ? ["-bsf:v", Metadata + TickRate(video.FrameRate)] : Array.Empty<string>(),
                 .. ForcedKeyFrames(plan, chunk, coversHoles),
                 "-video_track_timescale",
                 $"{VideoPlan.Timescale}",
@@ -93,15 +96,15 @@ internal static class ChunkArguments
         return [.. arguments.Take(at), .. graphs, .. arguments.Skip(at + 2)];
     }
 
-    public static string[] Input(MediaPlan plan, string sourcePath, double? seekSeconds)
+    public static string[] Input(MediaPlan plan, string sourcePath, double? seekSeconds, int? decoderThreads = null)
     {
-        var (video, threads) = (plan.Video!, $"{plan.Settings.Threads}");
+        var (video, threads) = (plan.Video!, plan.Settings.Threads);
         return
         [
             "-filter_complex_threads",
-            threads,
+            $"{threads}",
             "-threads",
-            threads,
+            $"{decoderThreads ?? threads}",
             .. FfmpegArguments.Input(plan.Demuxer),
             .. GeometryFilters.InputOptions(video.Picture, video.StreamIndex),
             "-copyts",

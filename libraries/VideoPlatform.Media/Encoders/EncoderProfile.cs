@@ -30,7 +30,7 @@ internal sealed record EncoderProfile(int Threads, double SegmentSeconds, double
     /// <summary>False if the plan's delay is too short for them.</summary>
     public bool AllowsBFrames { get; init; } = true;
 
-    /// <summary>False only for a plan of an earlier release, whose finished chunks declare none.</summary>
+    /// <summary>False if frames are left out, and for a plan of an earlier release, whose finished chunks declare none.</summary>
     public bool DeclaresRate { get; init; } = true;
 
     /// <summary>Whether x264 holds no frames back.</summary>

@@ -11,6 +11,7 @@ internal static class FilterGraph
 {
     public const string TilesLabel = "tiles";
     public const string PosterLabel = "poster";
+    public const string FramesLabel = "frames";
 
     private const int PosterShortSide = 720;
 
@@ -26,9 +27,24 @@ internal static class FilterGraph
         var ladder = video.Renditions.ToList();
         var quickest = ladder.IndexOf(RenditionPlan.Quickest(ladder));
         var (starts, outputs) = Connect(ladder, chunk, quickest);
-        var graph = new StringBuilder($"[0:{video.StreamIndex}]");
+        var graph = new StringBuilder($"[0:{video.StreamIndex}]{Source(plan, chunk, coversHoles)}");
+        if (ListsFrames(plan, chunk, coversHoles))
+        {
+            // They are tiny, because ffmpeg 7.1 keeps them while another output waits for a frame.
+            var listing = $"scale=2:2:flags=neighbor[{FramesLabel}]";
+            if (starts.Count == 0)
+            {
+                return $"{graph},{listing}";
+            }
+            graph.Append($",split[listed][used];[listed]{listing};[used]null");
+        }
         var (fitting, picture) = GeometryFilters.FitFrames(video.Picture);
-        string[] shaping = [Source(plan, chunk, coversHoles), .. fitting, .. GeometryFilters.Upright(picture)];
+        var (width, height) = GeometryFilters.FittedSize(picture);
+        var dropping =
+            video.RepeatsStills && !coversHoles
+                ? StillFrames.Filters(StillFrames.NeededTimes(video, chunk).Except(Repeats(plan, chunk)), width, height)
+                : [];
+        string[] shaping = ["", .. fitting, .. dropping, .. GeometryFilters.Upright(picture)];
         graph.AppendJoin(',', shaping).Append(Split(starts));
         foreach (var (i, rendition) in ladder.Index().Where(each => outputs[each.Index].Count > 0))
         {
@@ -53,6 +69,10 @@ internal static class FilterGraph
         return graph.ToString();
     }
 
+    /// <summary>Whether the times of all decoded frames are needed: to check a copy, or to repeat those that are not encoded.</summary>
+    public static bool ListsFrames(MediaPlan plan, ChunkPlan chunk, bool coversHoles) =>
+        plan.For(chunk).CopiesTop || (plan.Video!.RepeatsStills && !coversHoles);
+
     /// <summary>Splits a graph of <see cref="Build"/>, so that the poster and the tiles have one each. This needs ffmpeg 7.1.</summary>
     public static string[] WithImagesApart(string graph) => graph.Replace(";[p]", "\n[p]").Replace(";[t]", "\n[t]").Split('\n');
 
@@ -60,7 +80,7 @@ internal static class FilterGraph
     private static (List<string> Starts, List<List<string>> Outputs) Connect(List<RenditionPlan> ladder, ChunkPlan chunk, int quickest)
     {
         List<string> starts = [];
-        var outputs = ladder.Select((rendition, i) => chunk.Has(rendition) ? [RenditionLabel(i)] : new List<string>()).ToList();
+        var outputs = ladder.Select((each, i) => chunk.Has(each) && !each.IsCopied ? [RenditionLabel(i)] : new List<string>()).ToList();
         if (chunk.PosterTick is not null)
         {
             outputs[Math.Max(0, ladder.FindLastIndex(rendition => rendition.ShortSide >= PosterShortSide))].Add("p");
@@ -85,14 +105,10 @@ internal static class FilterGraph
     /// <summary>Repeats frames where the plan says so: overlays the frames on others that also have these times.</summary>
     private static string ShowAgain(MediaPlan plan, ChunkPlan chunk, RenditionPlan rendition, int i)
     {
-        var video = plan.Video!;
-        var step = video.RepeatTicks ?? (int)Math.Round(plan.Settings.SegmentSeconds * VideoPlan.Timescale);
-        var again = video
-            .Segments.Skip(chunk.FirstSegment)
-            .Take(chunk.SegmentCount)
-            .SelectMany(each => RepeatMask.TimesOf(each, step))
-            .Where(time => time > video.Segments[chunk.FirstSegment].Start) // see Source
-            .ToList();
+        var (video, step) = (plan.Video!, RepeatStep(plan));
+        var again = (
+            video.RepeatsStills ? StillFrames.NeededTimes(video, chunk).Intersect(Repeats(plan, chunk)) : Repeats(plan, chunk)
+        ).ToList();
         if (again.Count == 0)
         {
             return "";
@@ -104,6 +120,15 @@ internal static class FilterGraph
             + $"[own{i}][again{i}]interleave,settb=1/{VideoPlan.Timescale}[times{i}];"
             + $"[times{i}][shown{i}]{Overlay(video)}";
     }
+
+    private static int RepeatStep(MediaPlan plan) =>
+        plan.Video!.RepeatTicks ?? (int)Math.Round(plan.Settings.SegmentSeconds * VideoPlan.Timescale);
+
+    private static IEnumerable<long> Repeats(MediaPlan plan, ChunkPlan chunk) =>
+        plan.Video!.Segments.Skip(chunk.FirstSegment)
+            .Take(chunk.SegmentCount)
+            .SelectMany(each => RepeatMask.TimesOf(each, RepeatStep(plan)))
+            .Where(time => time > plan.Video.Segments[chunk.FirstSegment].Start); // see Source
 
     private static string IsWithin((long First, long Last)[] runs) =>
         Search(

@@ -27,7 +27,7 @@ internal static class GeometryFilters
         {
             return ([], picture);
         }
-        var (width, height) = (Math.Max(2, picture.Width & ~1), Math.Max(2, picture.Height & ~1));
+        var (width, height) = FittedSize(picture);
         var range = picture.Conversion is ColourConversion.FullRange ? ":in_range=pc:out_range=tv" : "";
         string[] filters =
         [
@@ -41,6 +41,9 @@ internal static class GeometryFilters
         string Side(int whole, string scaled) =>
             $"'if(eq(iw,{picture.Width})*eq(ih,{picture.Height}),{whole},clip(2*round({scaled}/2),2,{whole}))'";
     }
+
+    public static (int Width, int Height) FittedSize(PictureFormat picture) =>
+        (Math.Max(2, picture.Width & ~1), Math.Max(2, picture.Height & ~1));
 
     public static IEnumerable<string> Upright(PictureFormat picture)
     {

@@ -7,11 +7,13 @@ namespace VideoPlatform.Media.Encoders;
 internal static class VideoSegmenter
 {
     /// <param name="fragmentedPaths">One file with a fragment for each segment, or the two halves of the only segment.</param>
+    /// <param name="decoded">The times of all frames, if only those that change were encoded.</param>
     public static async Task<TrackPart> SplitAsync(
         MediaPlan plan,
         ChunkPlan chunk,
         RenditionPlan rendition,
         IReadOnlyList<string> fragmentedPaths,
+        IReadOnlyList<long>? decoded,
         string scratchDir,
         CancellationToken ct
     )
@@ -23,7 +25,8 @@ internal static class VideoSegmenter
         {
             throw new InvalidDataException($"The encoder's timescale is {init.Timescale}.");
         }
-        var initFile = await WriteInitAsync(plan, chunk, rendition, VideoInit.Clean(init.Content), scratchDir, ct);
+        var repeater = plan.Video!.RepeatsStills ? new AvcRepeater(init) : null;
+        var initFile = await WriteInitAsync(plan, chunk, rendition, VideoInit.Clean((repeater?.Init ?? init).Content), scratchDir, ct);
 
         var segments = new List<SegmentPart>();
         for (var i = chunk.FirstSegment; i < chunk.FirstSegment + chunk.SegmentCount; i++)
@@ -33,17 +36,9 @@ internal static class VideoSegmenter
             {
                 samples = [.. samples, .. await ReadHalfAsync(secondHalf, init, ct) ?? throw Missing(plan, i)];
             }
-            segments.Add(
-                await WriteAsync(
-                    plan,
-                    i,
-                    rendition,
-                    init,
-                    [.. samples.Select(sample => sample with { Presentation = sample.Presentation - OutputClock.ShiftTicks })],
-                    scratchDir,
-                    ct
-                )
-            );
+            samples = [.. samples.Select(sample => sample with { Presentation = sample.Presentation - OutputClock.ShiftTicks })];
+            samples = repeater?.Fill(samples, StillFrames.LaterTimes(plan.Video, i, samples[0].Presentation, decoded)) ?? samples;
+            segments.Add(await WriteAsync(plan, i, rendition, init, samples, scratchDir, ct));
         }
         return await reader.ReadFragmentAsync(ct) is null
             ? new TrackPart(rendition.Name, init.Codecs, init.Timescale, initFile, segments)

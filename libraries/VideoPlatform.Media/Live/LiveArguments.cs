@@ -1,5 +1,4 @@
 using FFMpegCore;
-using VideoPlatform.Media.Copying;
 using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Ffmpeg;
 using VideoPlatform.Media.Planning;
@@ -174,7 +173,7 @@ internal static class LiveArguments
                 $"-c:v:{index}",
                 "copy",
                 $"-bsf:v:{index}",
-                $"{CopyArguments.Metadata}{CopyArguments.TickRate(plan.Rate.PerSecond)}",
+                $"{ChunkArguments.Metadata}{ChunkArguments.TickRate(plan.Rate.PerSecond)}",
             ]
             : ["-map", $"[r{index}]", .. plan.Profile.Video(rendition, plan.RateOf(rendition), plan.Picture.Colours, index)];
 

@@ -53,19 +53,21 @@ internal static class ChunkPlanner
         var grouped = Math.Max(0, video.Segments.Count - SingleSegments);
         var tiles = TileFrames(video.Storyboard, frames, originTicks);
         var opening = OpeningSegments(video, DecodeWeight * sourcePixels, settings);
-        var first =
-            video.Renditions[0].IsCopied && VideoPlan.SecondsOf(video.EndOf(0)) > LongSegmentPart * settings.SegmentSeconds
-                ? video.Renditions[^1]
-                : RenditionPlan.Quickest([.. video.Renditions.Where(each => !each.IsCopied)]);
+        var beginsLong = video.Renditions[0].IsCopied && VideoPlan.SecondsOf(video.EndOf(0)) > LongSegmentPart * settings.SegmentSeconds;
+        var first = beginsLong ? video.Renditions[^1] : RenditionPlan.Quickest([.. video.Renditions.Where(each => !each.IsCopied)]);
         AddUntil(opening, isOpening: true);
         AddUntil(video.Segments.Count, isOpening: false);
-        if (opening > 0 && chunks[0] is { Frames: >= MinHalvedFrames } halved && video.Segments[0].Repeats is null)
+        if (opening > 0 && (beginsLong || video.RepeatsStills))
+        {
+            chunks[0] = chunks[0] with { DecoderThreads = Math.Max(2, settings.Threads) }; // decoding is most of its work
+        }
+        else if (opening > 0 && chunks[0] is { Frames: >= MinHalvedFrames } halved && video.Segments[0].Repeats is null)
         {
             var middle = halved.Frames / 2;
             SegmentPlan half = new(frames.Ticks[middle] - originTicks, frames.CutBefore(middle), halved.Frames - middle);
             chunks[0] = halved with { SecondHalf = new(half, SeekFor(middle)) };
         }
-        return chunks;
+        return video.RepeatsStills ? chunks.ConvertAll(WithImageTicks) : chunks;
 
         void AddUntil(int end, bool isOpening)
         {
@@ -146,6 +148,12 @@ internal static class ChunkPlanner
             : video.Segments.Count;
         return video.Renditions.Count > 1 ? Math.Min(settings.OpeningSegments, (int)(segments * part)) : 0;
     }
+
+    private static ChunkPlan WithImageTicks(ChunkPlan chunk) =>
+        chunk with
+        {
+            ImageTicks = [.. chunk.TileTicks.Union(chunk.PosterTick is { } poster ? [poster] : [])],
+        };
 
     private static long PixelsOf(IEnumerable<RenditionPlan> renditions) =>
         renditions.Sum(rendition => (long)rendition.Width * rendition.Height);

@@ -11,6 +11,9 @@ internal sealed class GopIndex
 
     private const int PeakSeconds = 6;
 
+    /// <summary>Frames that an encoder has padded to a constant bit rate differ by a few bytes of rounding.</summary>
+    private const int PaddingJitterBytes = 8;
+
     /// <summary>H.264 decoders hold at most this many frames.</summary>
     private const int MaxReorderDepth = 16;
 
@@ -21,6 +24,8 @@ internal sealed class GopIndex
     private bool _hasHidden;
     private (long Ticks, long Bytes)? _window;
     private long _peakBytes;
+    private int _previousBytes;
+    private long _paddedBytes;
 
     /// <summary>Presentation time of each key frame, and the number of frames and bytes before it.</summary>
     public List<(long Ticks, int Frames, long Bytes)> Keys { get; } = [];
@@ -36,6 +41,9 @@ internal sealed class GopIndex
 
     /// <summary>Whether an edit list hides a frame that a shown one can depend on.</summary>
     public bool NeedsHiddenFrames { get; private set; }
+
+    /// <summary>Whether most bytes are in frames of equal size, as when OBS fills slides up to a constant bit rate.</summary>
+    public bool IsPadded => _paddedBytes > Bytes / 2;
 
     /// <summary>Returns the bit rate of the busiest six seconds, or that of a shorter video.</summary>
     public double PeakKbps(double durationSeconds) => _peakBytes * 8 / 1000.0 / Math.Min(PeakSeconds, durationSeconds);
@@ -62,6 +70,8 @@ internal sealed class GopIndex
         {
             _window = window = (ticks, Bytes);
         }
+        _paddedBytes += Math.Abs(bytes - _previousBytes) <= PaddingJitterBytes ? bytes : 0;
+        _previousBytes = bytes;
         (_latest, Frames, Bytes) = (Math.Max(_latest, ticks), Frames + 1, Bytes + bytes);
         _peakBytes = Math.Max(_peakBytes, Bytes - window.Bytes);
     }

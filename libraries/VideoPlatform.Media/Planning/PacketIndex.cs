@@ -9,8 +9,8 @@ namespace VideoPlatform.Media.Planning;
 internal static class PacketIndex
 {
     /// <summary>
-    /// Codecs with one frame per packet. Others are decoded once to count frames: VP8 has hidden frames, Theora repeats frames, and
-    /// interlaced video can have a packet per field.
+    /// Codecs with one frame per packet. Others are decoded once to count frames: VP8 can have hidden frames, Theora repeats frames,
+    /// and interlaced video can have a packet per field.
     /// </summary>
     private static readonly HashSet<string> _onePacketOneFrame =
     [
@@ -95,7 +95,9 @@ internal static class PacketIndex
         var isInterlaced = video.IsInterlaced || (await sampling)?.IsInterlaced == true;
         var aspects = (await sampling)?.ChangesOnlyAspect == true ? new AspectChanges() : null;
         var fromPackets =
-            packets.MissingTimes == 0 && !isInterlaced && _onePacketOneFrame.Contains(video.CodecName!)
+            packets.MissingTimes == 0
+            && !isInterlaced
+            && (_onePacketOneFrame.Contains(video.CodecName!) || await Vp8Frames.AreAllShownAsync(prober, path, probe, ct))
                 ? SourceIndex.Of(probe, streams, keyFrames) with
                 {
                     Gops = gops,

@@ -17,6 +17,8 @@ internal sealed record SourceReading(
 
     public MediaFile? Cover { get; init; }
 
+    public SourceMotion? Motion { get; init; }
+
     /// <summary>The original's audio streams that begin in mono and get more channels.</summary>
     public IReadOnlyList<int> Widening { get; init; } = [];
 

@@ -1,8 +1,10 @@
+using VideoPlatform.Media.Boxes;
+
 namespace VideoPlatform.Media.Planning;
 
 /// <summary>
-/// Spares a title needless work: drops rungs, and has the source copied as the top rendition (ADR 55). It uses only what planning has
-/// read already. The chunks check what needs every frame.
+/// Spares a title needless work: drops rungs, has the source copied as the top rendition (ADR 55), and has still frames repeated (ADR 86).
+/// It uses only what planning has read already. The chunks check what needs every frame.
 /// </summary>
 /// <param name="plan">Encodes the whole ladder, and has no chunks yet.</param>
 internal sealed class TitlePlanner(SourceReading source, MediaPlan plan, FrameTimes shown)
@@ -13,17 +15,29 @@ internal sealed class TitlePlanner(SourceReading source, MediaPlan plan, FrameTi
     /// <summary>The bit rate of a copied segment, relative to the cap that the average must keep.</summary>
     private const double MaxPeak = 2;
 
-    /// <summary>The work of the first chunk, relative to that without a copy. Encoded segments vary as much.</summary>
-    private const double MaxFirstCost = 1.2;
+    /// <summary>The bit rate of a copied lecture, relative to what its content needs. Above it, encoding gives viewers far less to load.</summary>
+    private const double MaxWaste = 2;
+
+    /// <summary>A browser's key frames are blurred. With a second reference, the sharp frame after one costs next to nothing.</summary>
+    private const string StillTuning = $"{AvcRepeater.EncoderParameters}:ref=2:rc-lookahead=20:trellis=1";
+
+    /// <summary>x264 makes a frame sharper the longer it is shown, so text stays as sharp with a higher rate factor.</summary>
+    private const double StillCrfMargin = 1;
 
     private readonly VideoPlan _video = plan.Video!;
     private readonly GopIndex? _gops = source.Index.Gops;
+    private readonly LectureEstimate? _lecture = LectureEstimate.Of(source, shown, plan.Video!.Renditions[0]);
 
     /// <returns>The plan with its chunks, and why the source is not copied although the settings ask for it.</returns>
     public (MediaPlan Plan, string? Refusal) Plan()
     {
         var peak = _gops?.PeakKbps(plan.DurationSeconds) ?? double.PositiveInfinity;
-        var encoded = WithChunks(_video with { Renditions = Needed(MaxGrowth * peak) });
+        var encoded = WithChunks(
+            _video with
+            {
+                Renditions = Needed(Math.Min(MaxGrowth * peak, _lecture?.PeakKbps ?? double.PositiveInfinity)),
+            }
+        );
         return !plan.Settings.CopiesVideo ? (encoded, null)
             : Refusal(encoded.Video!.Renditions) is { } refusal ? (encoded, refusal)
             : Copy(encoded, _gops!);
@@ -59,11 +73,17 @@ internal sealed class TitlePlanner(SourceReading source, MediaPlan plan, FrameTi
         {
             return (encoded, $"the key frames are too far apart for segments of {KeyFrameCuts.MaxPart * plan.Settings.SegmentSeconds} s");
         }
-        var (top, peak) = (_video.Renditions[0], cuts.Zip(cuts.Skip(1), Kbps).Max());
-        if (Kbps(0, keys.Count - 1) > top.MaxKbps || peak > MaxPeak * top.MaxKbps)
+        var (top, average, peak) = (_video.Renditions[0], Kbps(0, keys.Count - 1), cuts.Zip(cuts.Skip(1), Kbps).Max());
+        var padded = gops.IsPadded ? _lecture?.PeakKbps : null; // a copy leaves the padding out
+        if ((padded ?? average) > top.MaxKbps || peak > MaxPeak * top.MaxKbps)
         {
             return (encoded, $"the bit rate is above {top.MaxKbps} kbit/s, or in one segment above {MaxPeak * top.MaxKbps}");
         }
+        if ((padded ?? average) > MaxWaste * _lecture?.PeakKbps)
+        {
+            return (encoded, "the bit rate is far above what so little motion needs");
+        }
+        peak = Math.Min(peak, padded ?? peak);
 
         if (DecodeDelay.OfCopy(_video, gops) is not { } delay)
         {
@@ -77,9 +97,7 @@ internal sealed class TitlePlanner(SourceReading source, MediaPlan plan, FrameTi
                 Segments = [.. cuts.Zip(cuts.Skip(1), Segment)],
             }
         );
-        return plan.Settings.OpeningSegments > 0 && copying.Chunks[0].Cost > MaxFirstCost * encoded.Chunks[0].Cost
-            ? (encoded, "the first GOP is so long that a copy would delay early playback")
-            : (copying.WithDelay(delay), null);
+        return (copying.WithDelay(delay), null);
 
         double Kbps(int start, int end) =>
             (keys[end].Bytes - keys[start].Bytes) * 8 / 1000.0 / VideoPlan.SecondsOf(keys[end].Ticks - keys[start].Ticks);
@@ -98,9 +116,19 @@ internal sealed class TitlePlanner(SourceReading source, MediaPlan plan, FrameTi
     private IReadOnlyList<RenditionPlan> Needed(double peakKbps) =>
         plan.Settings.DropsRungs ? RungFilter.Needed(_video.Renditions, peakKbps) : _video.Renditions;
 
+    private static RenditionPlan ForStills(RenditionPlan rendition) =>
+        rendition with
+        {
+            Encoding = rendition.Encoding with { Tuning = StillTuning, Crf = rendition.Encoding.Crf + StillCrfMargin },
+        };
+
     private MediaPlan WithChunks(VideoPlan video)
     {
         var (width, height) = source.Probe.Video!.Size;
+        if (_lecture is { IsStill: true } && video.Picture.FitsFrames && video.Renditions.All(each => each.Encoding.Codec == "libx264"))
+        {
+            video = video with { RepeatsStills = true, Renditions = [.. video.Renditions.Select(ForStills)] };
+        }
         var chunks = ChunkPlanner.Plan(video, shown, plan.OriginTicks, source.Probe.StartSeconds, (long)width * height, plan.Settings);
         return plan with { Video = video, Chunks = chunks };
     }

@@ -1,6 +1,5 @@
 using Lifecycle.Contracts.Media;
 using VideoPlatform.Media.Boxes;
-using VideoPlatform.Media.Copying;
 using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Planning;
 
@@ -26,7 +25,7 @@ internal sealed record VideoRewriter(RewriteRun Run, TrackExcerpt Excerpt, Track
         var origin = init.Delay + excerpt.Start;
         if (timing.DeclaredRate is { } rate && CutEncoder.IsH264(track))
         {
-            string[] options = ["-c", "copy", "-frames:v", "1", "-bsf:v", CopyArguments.Metadata + CopyArguments.TickRate(rate)];
+            string[] options = ["-c", "copy", "-frames:v", "1", "-bsf:v", ChunkArguments.Metadata + ChunkArguments.TickRate(rate)];
             var (declaring, _) = await run.ConvertAsync(init, track.Segments[0], options, ct);
             init = (AvcParameterSets.Of(init) with { Sequence = AvcParameterSets.Of(declaring).Sequence }).WriteTo(init);
         }

@@ -138,7 +138,8 @@ public sealed class CopiedRenditionTests
         var plan = await Pipeline.PlanAsync(source, settings with { Ladder = [new(360, 850), new(320, 700), new(120, 200)] });
         Assert.True(plan.CopiesTop);
         Assert.Equal(["120p"], plan.Chunks[0].Renditions);
-        AssertRefused(await Pipeline.PlanAsync(source, settings with { Ladder = [new(360, 850), new(350, 800)] }), "delay");
+        Assert.Equal((2, null), (plan.Chunks[0].DecoderThreads, plan.Chunks[0].SecondHalf));
+        Assert.True((await Pipeline.PlanAsync(source, settings with { Ladder = [new(360, 850), new(350, 800)] })).CopiesTop);
     }
 
     private static void AssertRefused(MediaPlan plan, string reason)

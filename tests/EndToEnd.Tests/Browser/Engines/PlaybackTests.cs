@@ -55,6 +55,30 @@ public sealed class PlaybackTests(Platform platform)
     [Theory]
     [Trait("Category", "Browser")]
     [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
+    public async Task A_lecture_of_repeated_frames_is_buffered_whole_and_plays_after_a_seek(Engine engine)
+    {
+        var video = await platform.Http.UploadAsync(await StillLecture.MakeAsync(StillLecture.Vp8));
+        await platform.EndsAsync(video, "READY");
+        const string Repeats = "select (output #>> '{result,video,repeatsStills}')::bool from tasks where video_id = $1 and kind = 'plan'";
+        Assert.True(await platform.Store.ScalarAsync<bool>(Repeats, video));
+        await using var watcher = await Watcher.OpenAsync(engine);
+        await watcher.VisitAsync(platform, "<body>");
+        SourceBuffers.AssertWhole(watcher.Browser, await HlsVideo.OpenAsync(platform.ManifestOf(video)), 0.15);
+
+        await watcher.GoAsync(platform, $"/watch/{video}");
+        await watcher.PlayAsync();
+        await watcher.UntilAsync("video.currentTime > 2");
+        watcher.Run("video.currentTime = 16.5;");
+        await watcher.UntilAsync("video.currentTime > 17 && !video.seeking");
+        await watcher.ShootAsync($"repeats-{engine}");
+        await watcher.UntilAsync("video.ended");
+
+        Assert.InRange(watcher.Evaluate<double>("video.played.start(video.played.length - 1)"), 16.3, 16.8);
+    }
+
+    [Theory]
+    [Trait("Category", "Browser")]
+    [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
     public async Task A_trimmed_video_plays_across_its_cuts(Engine engine)
     {
         using var owner = await Account.NewAsync(platform);

@@ -1,0 +1,110 @@
+using VideoPlatform.Media.Ffmpeg;
+
+namespace VideoPlatform.Media.Planning;
+
+/// <summary>How much of the picture changes within a few frames, at some points of a source (ADR 86). Parts are from 0 to 1.</summary>
+/// <param name="UsualPart">The median of the points.</param>
+/// <param name="BusyPart">That of the second busiest point. The busiest can be a transition between two slides.</param>
+internal sealed record SourceMotion(double UsualPart, double BusyPart)
+{
+    public const int Points = 5;
+
+    /// <summary>The frames that are decoded at each point, from a key frame on.</summary>
+    private const int Frames = 6;
+
+    /// <summary>The packets that a decoder can need for them.</summary>
+    private const int Packets = Frames + 16;
+
+    /// <summary>A shorter video has too little to gain.</summary>
+    private const int MinSegments = 4;
+
+    private const int Width = 256;
+    private const int Height = 144;
+    private const int Block = 4;
+
+    /// <summary>The sum of a changed block's differences. The noise of compressed slides stays below it at this size.</summary>
+    private const int MinChange = 9;
+
+    /// <summary>If so much changes in the middle of the video, the other points are not read.</summary>
+    private const double FilmPart = 0.5;
+
+    private static readonly SourceMotion _film = new(1, 1);
+
+    /// <param name="index">Set if only a part of the source has been fetched.</param>
+    /// <returns><see langword="null"/> if the settings do not ask for it, or the video is short or does not decode cleanly.</returns>
+    public static async Task<SourceMotion?> ReadAsync(
+        FfmpegRunner ffmpeg,
+        MediaSettings settings,
+        SourceFile source,
+        (string Demuxer, int Stream, double Seconds) video,
+        Mp4Index? index,
+        string workDir,
+        CancellationToken ct
+    )
+    {
+        var (start, end) = (settings.Range.Start, Math.Min(settings.Range.End ?? video.Seconds, video.Seconds));
+        if (!settings.FollowsContent || end - start < MinSegments * settings.SegmentSeconds)
+        {
+            return null;
+        }
+        double[] points = [.. Enumerable.Range(0, Points).Select(point => start + ((point + 0.5) / Points * (end - start)))];
+        try
+        {
+            List<double> parts = [await PartAsync(Points / 2)];
+            if (parts[0] >= FilmPart)
+            {
+                return _film;
+            }
+            foreach (var pair in Enumerable.Range(0, Points).Except([Points / 2]).Chunk(2))
+            {
+                parts.AddRange(await Task.WhenAll(pair.Select(PartAsync)));
+            }
+            parts.Sort();
+            return new(parts[Points / 2], parts[^2]);
+        }
+        catch (MediaFailureException failure) when (failure.Failure is { IsPermanent: true } or { Category: FailureCategory.Unknown })
+        {
+            return null;
+        }
+
+        async Task<double> PartAsync(int point)
+        {
+            if (index is not null)
+            {
+                await source.FetchAsync(index.RangesAt([points[point]], Packets), ct);
+            }
+            var name = $"motion-{point}.gray";
+            var arguments = Arguments(source.Path, video.Demuxer, video.Stream, points[point], name);
+            await ffmpeg.RunAsync(FfmpegCommand.Of(settings with { IsAwaited = true }, arguments, workDir, source.Path), ct);
+            return ChangedPart(await OutputFile.ReadAsync(Path.Combine(workDir, name), ct) ?? []);
+        }
+    }
+
+    /// <summary>Compares the second frame with the last. A key frame differs from those after it even if nothing moves.</summary>
+    private static double ChangedPart(byte[] frames)
+    {
+        const int Pixels = Width * Height;
+        if (frames.Length < 3 * Pixels)
+        {
+            return 1;
+        }
+        var sums = new int[Pixels / Block / Block];
+        for (var pixel = 0; pixel < Pixels; pixel++)
+        {
+            var block = (pixel / Width / Block * (Width / Block)) + (pixel % Width / Block);
+            sums[block] += Math.Abs(frames[Pixels + pixel] - frames[frames.Length - Pixels + pixel]);
+        }
+        return (double)sums.Count(sum => sum >= MinChange) / sums.Length;
+    }
+
+    private static string[] Arguments(string path, string demuxer, int stream, double seconds, string output) =>
+        [
+            .. FfmpegArguments.Quiet,
+            .. FfmpegArguments.Input(demuxer),
+            .. $"-threads 1 -filter_threads 1 -noaccurate_seek -ss {seconds:0.000} -copyts -i".Split(' '),
+            FfmpegArguments.FileUrl(path),
+            .. $"-map 0:{stream} -frames:v {Frames} -fps_mode passthrough -enc_time_base 1/{VideoPlan.Timescale}".Split(' '),
+            .. $"-vf scale={Width}:{Height}:flags=area,format=gray -f rawvideo".Split(' '),
+            output,
+        ];
+}
