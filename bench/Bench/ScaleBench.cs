@@ -48,6 +48,9 @@ internal sealed class ScaleBench(Platform platform, IEnumerable<TcpProxy> proxie
 
     private async Task<double> CompareAsync(string byFrame, string byHalfSecond, CancellationToken ct)
     {
+        // A worker that has been idle for 5 s measures its capacity for live streams once. Within a limit, that takes half of its CPU time.
+        await Task.Delay(TimeSpan.FromSeconds(6), TimeProvider.System, ct);
+        await ProcessTimes.WaitUntilQuietAsync(ct);
         await MeasureAsync("four workers without a limit, audio after every frame", byFrame, ct); // also compiles their code
         List<CpuLimit> limits = [];
         try

@@ -17,6 +17,7 @@ internal static class LecturesBench
         "Access__OpenUpload=true",
         "quota__anonymousDailyLimit=0",
         "Encoding__Optimize=off",
+        "Slides__NewUploads=false",
         "Worker__Slots=1",
         "Worker__Threads=1",
     ];

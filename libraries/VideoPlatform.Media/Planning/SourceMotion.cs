@@ -50,16 +50,14 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
         double[] points = [.. Enumerable.Range(0, Points).Select(point => start + ((point + 0.5) / Points * (end - start)))];
         try
         {
-            List<double> parts = [await PartAsync(Points / 2)];
-            if (parts[0] >= FilmPart)
+            var middle = (await PartsAsync([Points / 2]))[0];
+            if (middle >= FilmPart)
             {
                 return _film;
             }
-            foreach (var pair in Enumerable.Range(0, Points).Except([Points / 2]).Chunk(2))
-            {
-                parts.AddRange(await Task.WhenAll(pair.Select(PartAsync)));
-            }
-            parts.Sort();
+            // Starting ffmpeg costs as much as a point, and more decoders in one process would exceed its memory for 8K.
+            var others = await Task.WhenAll(Enumerable.Range(0, Points).Except([Points / 2]).Chunk(2).Select(PartsAsync));
+            double[] parts = [.. others.SelectMany(pair => pair).Append(middle).Order()];
             return new(parts[Points / 2], parts[^2]);
         }
         catch (MediaFailureException failure) when (failure.Failure is { IsPermanent: true } or { Category: FailureCategory.Unknown })
@@ -67,16 +65,18 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
             return null;
         }
 
-        async Task<double> PartAsync(int point)
+        async Task<double[]> PartsAsync(int[] chosen)
         {
-            if (index is not null)
-            {
-                await source.FetchAsync(index.RangesAt([points[point]], Packets), ct);
-            }
-            var name = $"motion-{point}.gray";
-            var arguments = Arguments(source.Path, video.Demuxer, video.Stream, points[point], name);
-            await ffmpeg.RunAsync(FfmpegCommand.Of(settings with { IsAwaited = true }, arguments, workDir, source.Path), ct);
-            return ChangedPart(await OutputFile.ReadAsync(Path.Combine(workDir, name), ct) ?? []);
+            await source.FetchAsync(index?.RangesAt(chosen.Select(point => points[point]), Packets) ?? [], ct);
+            string[] arguments =
+            [
+                .. FfmpegArguments.Quiet,
+                .. "-copyts -filter_threads 1".Split(' '),
+                .. chosen.SelectMany(point => Input(source.Path, video.Demuxer, points[point])),
+                .. chosen.SelectMany((point, input) => Output(input, video.Stream, NameOf(point))),
+            ];
+            await ffmpeg.RunAsync(FfmpegCommand.Of(settings, arguments, workDir, source.Path), ct);
+            return await Task.WhenAll(chosen.Select(async point => ChangedPart(await OutputFile.ReadAsync(Path.Combine(workDir, NameOf(point)), ct) ?? [])));
         }
     }
 
@@ -97,14 +97,14 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
         return (double)sums.Count(sum => sum >= MinChange) / sums.Length;
     }
 
-    private static string[] Arguments(string path, string demuxer, int stream, double seconds, string output) =>
+    private static string NameOf(int point) => $"motion-{point}.gray";
+
+    private static string[] Input(string path, string demuxer, double seconds) =>
+        [.. FfmpegArguments.Input(demuxer), .. $"-threads 1 -noaccurate_seek -ss {seconds:0.000} -i".Split(' '), FfmpegArguments.FileUrl(path)];
+
+    private static string[] Output(int input, int stream, string name) =>
         [
-            .. FfmpegArguments.Quiet,
-            .. FfmpegArguments.Input(demuxer),
-            .. $"-threads 1 -filter_threads 1 -noaccurate_seek -ss {seconds:0.000} -copyts -i".Split(' '),
-            FfmpegArguments.FileUrl(path),
-            .. $"-map 0:{stream} -frames:v {Frames} -fps_mode passthrough -enc_time_base 1/{VideoPlan.Timescale}".Split(' '),
-            .. $"-vf scale={Width}:{Height}:flags=area,format=gray -f rawvideo".Split(' '),
-            output,
+            .. $"-map {input}:{stream} -frames:v {Frames} -fps_mode passthrough -enc_time_base 1/{VideoPlan.Timescale}".Split(' '),
+            .. $"-vf scale={Width}:{Height}:flags=area,format=gray -f rawvideo {name}".Split(' '),
         ];
 }
