@@ -33,7 +33,8 @@ internal sealed class ArchiveTask(
         await VerifyAsync(task.SourceKey, stored, ct);
         progress.Report(0.3);
         using var source = await sources.OpenAsync(task, ct);
-        var plan = await planner.PlanAsync(source.File, scratch, JobSettings.Ingest(options), progress: null, ct);
+        var settings = JobSettings.Ingest(options) with { FollowsContent = false };
+        var plan = await planner.PlanAsync(source.File, scratch, settings, progress: null, ct);
         await source.File.FetchAllAsync(ct);
         progress.Report(0.6);
         await new DecodingTrial(ffmpeg).RunAsync(plan, plan.Normalized?.PathIn(scratch) ?? source.File.Path, scratch, ct);

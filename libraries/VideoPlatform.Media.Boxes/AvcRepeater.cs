@@ -10,8 +10,6 @@ internal sealed class AvcRepeater
     public const string EncoderParameters = "cabac=1:weightp=0:bframes=0";
 
     private const int LengthBytes = 4;
-    private const int Slice = 1;
-    private const int IdrSlice = 5;
     private const int OnlyPSlices = 5;
 
     /// <summary>The size of the picture order count that each slice gets. With whole bytes, its data stays aligned.</summary>
@@ -55,7 +53,7 @@ internal sealed class AvcRepeater
                 next < encoded.Count && encoded[next].Presentation == time
                     ? encoded[next] with
                     {
-                        Data = Place(encoded[next++].Data.Span, order),
+                        Data = NalUnits.ConvertSlices(encoded[next++].Data.Span, slice => Place(slice, order)),
                     }
                     : new(time, 0, IsSync: false, Repeat(next, order))
             );
@@ -79,7 +77,7 @@ internal sealed class AvcRepeater
     private byte[] Repeat(int number, int order)
     {
         BitWriter slice = new();
-        slice.Write(Slice, 8);
+        slice.Write(NalUnits.Slice, 8);
         slice.WriteGolomb(0); // first_mb_in_slice
         slice.WriteGolomb(OnlyPSlices);
         slice.WriteGolomb(0); // pic_parameter_set_id
@@ -90,27 +88,14 @@ internal sealed class AvcRepeater
         slice.WriteGolomb(Math.Max(0, (2 * _qpDelta) - 1)); // the code of a value that is not negative
         slice.WriteGolomb(1); // disable_deblocking_filter_idc
         slice.AlignWithOnes();
-        return Sized(slice.EndWith(_skips, 0));
+        return NalUnits.Sized(slice.EndWith(_skips, 0));
     }
 
-    private byte[] Place(ReadOnlySpan<byte> sample, int order)
-    {
-        List<byte> slices = new(sample.Length);
-        while (sample.Length > LengthBytes && NalUnits.TryTake(ref sample, LengthBytes, out var unit))
-        {
-            if (!unit.IsEmpty && (unit[0] & 31) is Slice or IdrSlice)
-            {
-                slices.AddRange(Sized(PlaceSlice(NalUnits.Unescape(unit), order)));
-            }
-        }
-        return [.. slices];
-    }
-
-    private byte[] PlaceSlice(byte[] unit, int order)
+    private byte[] Place(byte[] unit, int order)
     {
         BitReader header = new(unit);
         _ = (header.Read(8), header.ReadGolomb(), header.ReadGolomb(), header.ReadGolomb(), header.Read(_frameNumberBits));
-        if ((unit[0] & 31) == IdrSlice)
+        if ((unit[0] & 31) == NalUnits.IdrSlice)
         {
             header.ReadGolomb(); // idr_pic_id
         }
@@ -121,6 +106,4 @@ internal sealed class AvcRepeater
         written.Write(order, OrderBits);
         return written.EndWith(unit, old.Position);
     }
-
-    private static byte[] Sized(byte[] unit) => [.. Box.Fields((uint)unit.Length), .. unit];
 }

@@ -13,8 +13,6 @@ internal sealed class AvcSplicer
     public const string EncoderParameters = "cabac=0:8x8dct=0:weightp=0:ref=1:bframes=0:stitchable=1";
 
     private const int LengthBytes = 4;
-    private const int Slice = 1;
-    private const int IdrSlice = 5;
 
     /// <summary>Neighbouring IDR frames must differ in this id. Encoders count from 0, and the largest is 65535.</summary>
     private const int FirstIdrId = 60_000;
@@ -47,20 +45,8 @@ internal sealed class AvcSplicer
 
     /// <param name="frame">Counts from the IDR frame.</param>
     /// <param name="group">Differs between neighbouring groups of pictures.</param>
-    public byte[] Convert(ReadOnlySpan<byte> sample, int frame, int group)
-    {
-        List<byte> slices = [];
-        while (sample.Length > LengthBytes && NalUnits.TryTake(ref sample, LengthBytes, out var unit))
-        {
-            if (!unit.IsEmpty && (unit[0] & 31) is Slice or IdrSlice)
-            {
-                var slice = ConvertSlice(NalUnits.Unescape(unit), frame, group);
-                slices.AddRange([.. Box.Fields((uint)slice.Length), .. slice]);
-            }
-        }
-
-        return [.. slices];
-    }
+    public byte[] Convert(ReadOnlySpan<byte> sample, int frame, int group) =>
+        NalUnits.ConvertSlices(sample, slice => ConvertSlice(slice, frame, group));
 
     private byte[] ConvertSlice(byte[] unit, int frame, int group)
     {
@@ -73,7 +59,7 @@ internal sealed class AvcSplicer
         written.WriteGolomb(_pictureSetId);
         old.Read(_encoded.FrameNumberBits);
         written.Write(frame, _track.FrameNumberBits);
-        if ((unit[0] & 31) == IdrSlice)
+        if ((unit[0] & 31) == NalUnits.IdrSlice)
         {
             old.ReadGolomb();
             written.WriteGolomb(FirstIdrId + (group % 2));

@@ -6,7 +6,7 @@ namespace VideoPlatform.Media.Boxes;
 /// </summary>
 internal static class SkippedMacroblocks
 {
-    /// <summary>With this quantizer and <see cref="InitTable"/>, the context of mb_skip_flag begins in state 44, and expects a skip.</summary>
+    /// <summary>With this quantizer and <see cref="InitTable"/>, mb_skip_flag begins in state 44, and expects a skip.</summary>
     public const int Qp = 51;
 
     /// <summary>The slice's cabac_init_idc.</summary>

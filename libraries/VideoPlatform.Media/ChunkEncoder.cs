@@ -225,7 +225,7 @@ public sealed partial class ChunkEncoder(FfmpegRunner ffmpeg)
         };
     }
 
-    /// <summary>Reads ffmpeg's list: comments, and a line for each frame that begins with its stream, decode time and presentation time.</summary>
+    /// <summary>Reads ffmpeg's list. After comments, each frame has a line with its stream, decode time and presentation time.</summary>
     /// <returns><see langword="null"/> if the run has made none.</returns>
     private static async Task<List<long>?> DecodedTicksAsync(string workDir, CancellationToken ct) =>
         await OutputFile.ReadAsync(Path.Combine(workDir, ChunkArguments.FramesName), ct) is { } list

@@ -390,10 +390,10 @@ public sealed record ChunkPlan(
     public int? DecoderThreads { get; init; }
 
     /// <summary>
-    /// With <see cref="VideoPlan.RepeatsStills"/>, the times of the tiles and the poster. Every run encodes these frames, also one without
-    /// the images, so that a rendition has the same bytes whichever run makes it.
+    /// With <see cref="VideoPlan.RepeatsStills"/>, the times of frames that are encoded even if nothing changes. A run without the tiles
+    /// and the poster encodes their frames too, so that a rendition has the same bytes whichever run makes it.
     /// </summary>
-    public IReadOnlyList<long>? ImageTicks { get; init; }
+    public IReadOnlyList<long>? NeededTicks { get; init; }
 
     internal bool Has(RenditionPlan rendition) => Renditions?.Contains(rendition.Name) != false;
 }

@@ -3,7 +3,7 @@ using Bench.Quality;
 namespace Bench.Lectures;
 
 /// <param name="Aim">For the time to READY over the time to decode it.</param>
-internal sealed record Lecture(string Name, string Path, double? Aim);
+internal sealed record Lecture(string Name, string Path, double Seconds, double? Aim);
 
 /// <summary>Makes a minute of each kind of lecture. A slide stays for 15 s, and a pointer moves during the first two.</summary>
 internal static class LectureClips
@@ -13,20 +13,20 @@ internal static class LectureClips
 
     private static readonly (string File, double? Aim)[] _kinds = [("slides.mp4", 2.5), ("slides-and-camera.mp4", 3), ("slides.webm", 7)];
 
-    /// <summary>Takes the made ones from the folder <c>LECTURE_CLIPS</c> instead, if that is set.</summary>
+    /// <summary>Takes those minutes from the folder <c>LECTURE_CLIPS</c> instead, if that is set.</summary>
     public static async Task<List<Lecture>> MakeAsync(Session session, CancellationToken ct)
     {
         var folder = Environment.GetEnvironmentVariable("LECTURE_CLIPS") ?? await DrawAsync(session, ct);
-        Lecture screen = new("screen", Path.GetFullPath(await QualityClips.FetchAsync("screen", ct)), null);
-        return [.. _kinds.Select(kind => new Lecture(kind.File, Path.GetFullPath(Path.Combine(folder, kind.File)), kind.Aim)), screen];
+        Lecture screen = new("screen", Path.GetFullPath(await QualityClips.FetchAsync("screen", ct)), 8.3, null);
+        return [.. _kinds.Select(kind => new Lecture(kind.File, Path.GetFullPath(Path.Combine(folder, kind.File)), 60, kind.Aim)), screen];
     }
 
-    /// <summary>Repeats a lecture without encoding it.</summary>
+    /// <summary>Repeats a whole lecture without encoding it. A cut among B-frames would leave a gap, and so prevent a copy.</summary>
     public static async Task<Lecture> LoopAsync(Session session, Lecture lecture, int minutes, CancellationToken ct)
     {
         var path = Path.Combine(session.Scratch, $"{minutes}-{lecture.Name}{(Path.HasExtension(lecture.Name) ? "" : ".mp4")}");
-        var options = $"-c copy -t {60 * minutes}".Split(' ');
-        await Tool.RunAsync(session.Scratch, [.. QualityMeter.Ffmpeg, "-stream_loop", "-1", "-i", lecture.Path, .. options, path], ct);
+        var loops = $"{Math.Round(60 * minutes / lecture.Seconds) - 1}";
+        await Tool.RunAsync(session.Scratch, [.. QualityMeter.Ffmpeg, "-stream_loop", loops, "-i", lecture.Path, "-c", "copy", path], ct);
         return lecture with { Path = path };
     }
 

@@ -50,8 +50,8 @@ internal static class LecturesBench
 
             void Print(string side, Cost cost) =>
                 Session.Print(
-                    $"  {side, -14}{cost.Seconds, 7:0.0} s ={cost.Seconds / decoding.Seconds, 6:0.00} x decoding,{cost.CpuSeconds, 7:0.0} s of CPU,"
-                        + $"{cost.Bytes / 1e6, 7:0.00} MB {cost.Renditions}"
+                    $"  {side, -14}{cost.Seconds, 7:0.0} s ={cost.Seconds / decoding.Seconds, 6:0.00} x decoding,"
+                        + $"{cost.CpuSeconds, 7:0.0} s of CPU,{cost.Bytes / 1e6, 7:0.00} MB {cost.Renditions}"
                 );
         }
         return worst;

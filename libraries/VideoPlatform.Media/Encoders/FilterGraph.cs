@@ -41,9 +41,7 @@ internal static class FilterGraph
         var (fitting, picture) = GeometryFilters.FitFrames(video.Picture);
         var (width, height) = GeometryFilters.FittedSize(picture);
         var dropping =
-            video.RepeatsStills && !coversHoles
-                ? StillFrames.Filters(StillFrames.NeededTimes(video, chunk).Except(Repeats(plan, chunk)), width, height)
-                : [];
+            video.RepeatsStills && !coversHoles ? StillFrames.Filters(chunk.NeededTicks!.Except(Repeats(plan, chunk)), width, height) : [];
         string[] shaping = ["", .. fitting, .. dropping, .. GeometryFilters.Upright(picture)];
         graph.AppendJoin(',', shaping).Append(Split(starts));
         foreach (var (i, rendition) in ladder.Index().Where(each => outputs[each.Index].Count > 0))
@@ -106,9 +104,7 @@ internal static class FilterGraph
     private static string ShowAgain(MediaPlan plan, ChunkPlan chunk, RenditionPlan rendition, int i)
     {
         var (video, step) = (plan.Video!, RepeatStep(plan));
-        var again = (
-            video.RepeatsStills ? StillFrames.NeededTimes(video, chunk).Intersect(Repeats(plan, chunk)) : Repeats(plan, chunk)
-        ).ToList();
+        var again = (video.RepeatsStills ? chunk.NeededTicks!.Intersect(Repeats(plan, chunk)) : Repeats(plan, chunk)).ToList();
         if (again.Count == 0)
         {
             return "";

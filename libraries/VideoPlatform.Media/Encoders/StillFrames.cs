@@ -14,10 +14,6 @@ internal static class StillFrames
     /// <summary>The comparison ignores the first 8 columns of each plane, and the last ones that do not fill a block.</summary>
     private const int Margin = 16;
 
-    /// <summary>Returns the times at which a chunk needs an encoded frame, changed or not: for a key frame, a tile or the poster.</summary>
-    public static IEnumerable<long> NeededTimes(VideoPlan video, ChunkPlan chunk) =>
-        video.Segments.Skip(chunk.FirstSegment).Take(chunk.SegmentCount).Select(each => each.Start).Union(chunk.ImageTicks ?? []).Order();
-
     /// <summary>Returns the filters that drop unchanged frames. A mark in the margin makes a needed frame differ.</summary>
     /// <param name="needed">Increasing times of frames of the source.</param>
     public static IEnumerable<string> Filters(IEnumerable<long> needed, int width, int height) =>

@@ -67,7 +67,15 @@ internal static class ChunkPlanner
             SegmentPlan half = new(frames.Ticks[middle] - originTicks, frames.CutBefore(middle), halved.Frames - middle);
             chunks[0] = halved with { SecondHalf = new(half, SeekFor(middle)) };
         }
-        return video.RepeatsStills ? chunks.ConvertAll(WithImageTicks) : chunks;
+        return video.RepeatsStills ? chunks.ConvertAll(WithNeededTicks) : chunks;
+
+        // Only the last frame tells x264 how long the one before it is shown, and so how sharp it must be.
+        ChunkPlan WithNeededTicks(ChunkPlan chunk)
+        {
+            var segments = video.Segments.Skip(chunk.FirstSegment).Take(chunk.SegmentCount).Select(each => each.Start).ToList();
+            var last = frames.Ticks[Array.BinarySearch(frames.Ticks, originTicks + segments[0]) + chunk.Frames - 1] - originTicks;
+            return chunk with { NeededTicks = [.. segments.Union(chunk.TileTicks).Union([chunk.PosterTick ?? last, last]).Order()] };
+        }
 
         void AddUntil(int end, bool isOpening)
         {
@@ -148,12 +156,6 @@ internal static class ChunkPlanner
             : video.Segments.Count;
         return video.Renditions.Count > 1 ? Math.Min(settings.OpeningSegments, (int)(segments * part)) : 0;
     }
-
-    private static ChunkPlan WithImageTicks(ChunkPlan chunk) =>
-        chunk with
-        {
-            ImageTicks = [.. chunk.TileTicks.Union(chunk.PosterTick is { } poster ? [poster] : [])],
-        };
 
     private static long PixelsOf(IEnumerable<RenditionPlan> renditions) =>
         renditions.Sum(rendition => (long)rendition.Width * rendition.Height);

@@ -42,7 +42,7 @@ internal sealed class GopIndex
     /// <summary>Whether an edit list hides a frame that a shown one can depend on.</summary>
     public bool NeedsHiddenFrames { get; private set; }
 
-    /// <summary>Whether most bytes are in frames of equal size, as when OBS fills slides up to a constant bit rate.</summary>
+    /// <summary>Whether most bytes are in predicted frames of equal size, as when OBS fills slides up to a constant bit rate.</summary>
     public bool IsPadded => _paddedBytes > Bytes / 2;
 
     /// <summary>Returns the bit rate of the busiest six seconds, or that of a shorter video.</summary>
@@ -70,7 +70,7 @@ internal sealed class GopIndex
         {
             _window = window = (ticks, Bytes);
         }
-        _paddedBytes += Math.Abs(bytes - _previousBytes) <= PaddingJitterBytes ? bytes : 0;
+        _paddedBytes += !isKey && Math.Abs(bytes - _previousBytes) <= PaddingJitterBytes ? bytes : 0;
         _previousBytes = bytes;
         (_latest, Frames, Bytes) = (Math.Max(_latest, ticks), Frames + 1, Bytes + bytes);
         _peakBytes = Math.Max(_peakBytes, Bytes - window.Bytes);

@@ -32,10 +32,18 @@ internal sealed record LectureEstimate(double PeakKbps, bool IsStill)
         {
             (usual, busy) = (0, busy * (1 - repeated));
         }
-        else if (source.Index.Gops?.Keys.Count < SourceMotion.Points / 2)
+        else if (!AreApart(source.Index.Gops, shown))
         {
-            return null; // every point has shown the video's beginning
+            return null;
         }
         return busy <= MaxBusyPart ? new(top.MaxKbps * (KeyFramePart + (CornerWeight * busy)), usual <= MaxStillPart) : null;
     }
+
+    /// <summary>Each point is read from the key frame before it. With few of those, all can have shown a film's title.</summary>
+    private static bool AreApart(GopIndex? gops, FrameTimes shown) =>
+        SourceMotion
+            .PointsBetween(shown.Ticks[0], shown.End)
+            .DistinctBy(point => gops?.Keys.FindLastIndex(key => key.Ticks <= point))
+            .Count()
+        > SourceMotion.Points / 2;
 }

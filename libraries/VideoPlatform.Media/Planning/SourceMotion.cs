@@ -31,7 +31,7 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
     private static readonly SourceMotion _film = new(1, 1);
 
     /// <param name="index">Set if only a part of the source has been fetched.</param>
-    /// <returns><see langword="null"/> if the settings do not ask for it, or the video is short or does not decode cleanly.</returns>
+    /// <returns><see langword="null"/> if the settings do not ask for it, or the video is short, or ffmpeg fails.</returns>
     public static async Task<SourceMotion?> ReadAsync(
         FfmpegRunner ffmpeg,
         MediaSettings settings,
@@ -47,7 +47,7 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
         {
             return null;
         }
-        double[] points = [.. Enumerable.Range(0, Points).Select(point => start + ((point + 0.5) / Points * (end - start)))];
+        var points = PointsBetween(start, end);
         try
         {
             var middle = (await PartsAsync([Points / 2]))[0];
@@ -60,9 +60,9 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
             double[] parts = [.. others.SelectMany(pair => pair).Append(middle).Order()];
             return new(parts[Points / 2], parts[^2]);
         }
-        catch (MediaFailureException failure) when (failure.Failure is { IsPermanent: true } or { Category: FailureCategory.Unknown })
+        catch (MediaFailureException failure) when (failure.Failure.Category is not (FailureCategory.Storage or FailureCategory.Timeout))
         {
-            return null;
+            return null; // the video can do without this, and its chunks report what is wrong with it
         }
 
         async Task<double[]> PartsAsync(int[] chosen)
@@ -76,9 +76,14 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
                 .. chosen.SelectMany((point, input) => Output(input, video.Stream, NameOf(point))),
             ];
             await ffmpeg.RunAsync(FfmpegCommand.Of(settings, arguments, workDir, source.Path), ct);
-            return await Task.WhenAll(chosen.Select(async point => ChangedPart(await OutputFile.ReadAsync(Path.Combine(workDir, NameOf(point)), ct) ?? [])));
+            return await Task.WhenAll(
+                chosen.Select(async point => ChangedPart(await OutputFile.ReadAsync(Path.Combine(workDir, NameOf(point)), ct) ?? []))
+            );
         }
     }
+
+    public static double[] PointsBetween(double start, double end) =>
+        [.. Enumerable.Range(0, Points).Select(point => start + ((point + 0.5) / Points * (end - start)))];
 
     /// <summary>Compares the second frame with the last. A key frame differs from those after it even if nothing moves.</summary>
     private static double ChangedPart(byte[] frames)
@@ -100,7 +105,11 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
     private static string NameOf(int point) => $"motion-{point}.gray";
 
     private static string[] Input(string path, string demuxer, double seconds) =>
-        [.. FfmpegArguments.Input(demuxer), .. $"-threads 1 -noaccurate_seek -ss {seconds:0.000} -i".Split(' '), FfmpegArguments.FileUrl(path)];
+        [
+            .. FfmpegArguments.Input(demuxer),
+            .. $"-threads 1 -noaccurate_seek -ss {seconds:0.000} -i".Split(' '),
+            FfmpegArguments.FileUrl(path),
+        ];
 
     private static string[] Output(int input, int stream, string name) =>
         [

@@ -15,7 +15,7 @@ internal sealed class TitlePlanner(SourceReading source, MediaPlan plan, FrameTi
     /// <summary>The bit rate of a copied segment, relative to the cap that the average must keep.</summary>
     private const double MaxPeak = 2;
 
-    /// <summary>The bit rate of a copied lecture, relative to what its content needs. Above it, encoding gives viewers far less to load.</summary>
+    /// <summary>The bit rate of a copied lecture, relative to what its content needs. Above it, encoding saves viewers much.</summary>
     private const double MaxWaste = 2;
 
     /// <summary>A browser's key frames are blurred. With a second reference, the sharp frame after one costs next to nothing.</summary>

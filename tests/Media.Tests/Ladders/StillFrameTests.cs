@@ -47,6 +47,26 @@ public sealed class StillFrameTests
     }
 
     [Fact]
+    public async Task A_still_picture_is_in_every_segment_as_sharp_as_with_all_frames_encoded()
+    {
+        var picture = $"testsrc2=s={Size}:r=30,trim=end_frame=1,noise=alls=12,loop=-1:1";
+        var source = await Clips.MakeAsync("mp4", "-t 30 -c:v libx264 -preset veryfast -qp 4 -g 90 -pix_fmt yuv420p", picture);
+        var (repeated, encoded) = (await ErrorsAsync(followsContent: true), await ErrorsAsync(followsContent: false));
+
+        Assert.Equal(5, repeated.Count);
+        Assert.All(repeated.Zip(encoded), each => Assert.InRange(each.First, 0, each.Second));
+
+        async Task<List<double>> ErrorsAsync(bool followsContent)
+        {
+            var video = await Pipeline.RunAsync(source, _settings with { CopiesVideo = false, FollowsContent = followsContent });
+            Assert.Equal(followsContent, video.Plan.Video!.RepeatsStills);
+            var (track, middles) = (video.Catalogue.Video[0], "select='eq(mod(n,180),90)'");
+            var (expected, shown) = (await GrayAsync(source, track, middles), await GrayAsync(await JoinAsync(track), track, middles));
+            return [.. expected.Zip(shown, MeanError)];
+        }
+    }
+
+    [Fact]
     public async Task A_trim_is_exact_also_between_repeats()
     {
         var source = await StillLecture.MakeAsync(StillLecture.Vp8, Size);
@@ -85,6 +105,8 @@ public sealed class StillFrameTests
     [Theory]
     [InlineData("color=white", "-c:v libvpx -deadline realtime -cpu-used 8 -b:v 8M -minrate 8M", "720p 360p", true, false)]
     [InlineData("color=white", "-b:v 3M -maxrate 3M -bufsize 3M -x264-params nal-hrd=vbr:filler=1", "720p 360p", true, true)]
+    [InlineData("testsrc2=s=1280x720:r=5,trim=end_frame=1,noise=alls=9,loop=-1:1", "-g 1 -qp 22", "720p 360p", true, false)]
+    [InlineData("color=white", "-g 100 -b:v 3M -minrate 3M -maxrate 3M -bufsize 3M -nal-hrd cbr", "720p 480p 360p 240p", false, false)]
     [InlineData("testsrc2=s=160x90:r=5,pad=1280:720", "", "720p 360p", false, true)]
     [InlineData("testsrc2=s=160x90:r=5,noise=alls=60:allf=t,pad=1280:720", "-crf 1", "720p 360p", false, false)]
     [InlineData("testsrc2=s=64x36:r=5,noise=alls=60:allf=t,scale=1280:720", "-crf 18", "720p 480p 360p 240p", false, false)]
@@ -130,8 +152,10 @@ public sealed class StillFrameTests
     /// <summary>Checks each frame as a whole, and that the pixels which change much in the source change in the same frame.</summary>
     private static async Task AssertShowsAsync(string source, VideoRendition track, Range frames)
     {
-        var expected = (await GrayAsync(source, $"fps={StillLecture.Rate},scale={track.Width}:{track.Height}:flags=bicubic"))[frames];
-        var shown = await GrayAsync(await JoinAsync(track), "null");
+        var expected = (await GrayAsync(source, track, $"fps={StillLecture.Rate},scale={track.Width}:{track.Height}:flags=bicubic"))[
+            frames
+        ];
+        var shown = await GrayAsync(await JoinAsync(track), track, "null");
         Assert.Equal(expected.Length, shown.Length);
         for (var frame = 1; frame < shown.Length; frame++)
         {
@@ -139,17 +163,17 @@ public sealed class StillFrameTests
             var changed = Enumerable.Range(0, now.Length).Where(pixel => Math.Abs(now[pixel] - was[pixel]) > 100).ToList();
             var missed = changed.Count(pixel => (double)(isShown[pixel] - wasShown[pixel]) / (now[pixel] - was[pixel]) < 0.5);
             Assert.True(missed <= changed.Count / 4, $"Frame {frame} of {track.Name} misses {missed} of {changed.Count} changes.");
-            Assert.InRange(now.Zip(isShown, (one, other) => Math.Abs(one - other)).Average(), 0, 4);
+            Assert.InRange(MeanError(now, isShown), 0, 4);
         }
+    }
 
-        async Task<byte[][]> GrayAsync(string path, string filters)
-        {
-            var options = $"-vf {filters},format=yuv420p,extractplanes=y -fps_mode passthrough -enc_time_base 1/90000 -f rawvideo".Split(
-                ' '
-            );
-            var raw = await Sources.MakeAsync("gray", "raw", ["-xerror", "-i", path, .. options]);
-            return [.. (await File.ReadAllBytesAsync(raw, Ct)).Chunk(track.Width * track.Height)];
-        }
+    private static double MeanError(byte[] expected, byte[] shown) => expected.Zip(shown, (one, other) => Math.Abs(one - other)).Average();
+
+    private static async Task<byte[][]> GrayAsync(string path, VideoRendition track, string filters)
+    {
+        var options = $"-vf {filters},format=yuv420p,extractplanes=y -fps_mode passthrough -enc_time_base 1/90000 -f rawvideo".Split(' ');
+        var raw = await Sources.MakeAsync("gray", "raw", ["-xerror", "-i", path, .. options]);
+        return [.. (await File.ReadAllBytesAsync(raw, Ct)).Chunk(track.Width * track.Height)];
     }
 
     private static Task<string> JoinAsync(Track track) =>
