@@ -10,6 +10,7 @@ using Processing.Worker.Edge;
 using Processing.Worker.Optimizing;
 using Processing.Worker.Pool;
 using Processing.Worker.Rewriting;
+using Processing.Worker.Slides;
 using Processing.Worker.Tasks;
 using Processing.Worker.Transcoding;
 
@@ -20,6 +21,7 @@ internal static class WorkerServices
     public static IServiceCollection AddTaskKinds(this IServiceCollection services) =>
         services
             .AddCaptionTasks()
+            .AddSlideTasks()
             .AddSingleton<DescribeJobs>()
             .AddSingleton<ArchiveJobs>()
             .AddSingleton<SourceDigest>()
@@ -40,6 +42,7 @@ internal static class WorkerServices
             .Add<TranscribeTask>(JobKind.Transcribe)
             .Add<DescribeTask>(JobKind.Describe)
             .Add<ArchiveTask>(JobKind.Archive)
+            .Add<SlidesTask>(JobKind.Slides)
             .Covering(JobKind.All);
 
     public static IServiceCollection AddTestClip(this IServiceCollection services) =>

@@ -4,6 +4,7 @@ using Lifecycle.Store.Captions;
 using Lifecycle.Store.Edge;
 using Lifecycle.Store.Messaging;
 using Lifecycle.Store.Objects;
+using Lifecycle.Store.Slides;
 using Lifecycle.Store.Videos;
 using Microsoft.AspNetCore.Connections;
 using Storage.Protocol.Chunks;
@@ -12,6 +13,7 @@ using Streaming.Api.Delivery;
 using Streaming.Api.Edge;
 using Streaming.Api.Live;
 using Streaming.Api.Segments;
+using Streaming.Api.Slides;
 using Streaming.Api.Videos;
 
 namespace Streaming.Api;
@@ -51,7 +53,7 @@ public static class StreamingApi
 
         // 4. Videos: READY versions, and what can be played before; kept up to date by events and comparison.
         builder.Services.AddSingleton<VideoCache>().AddSingleton<EarlyVideos>().AddSingleton<VideoEndpoints>().AddSingleton<ViewCounter>();
-        builder.Services.AddSingleton<CaptionStore>().AddSingleton<CaptionFiles>();
+        builder.Services.AddSingleton<CaptionStore>().AddSingleton<CaptionFiles>().AddSingleton<SlideStore>().AddSingleton<SlidePictures>();
         builder.Services.AddSingleton<SeekableEndpoints>().AddSingleton<WaitingRequests>();
         builder.Services.AddPeriodicService<ViewCounter>("view counts", TimeSpan.FromSeconds(5), (views, ct) => views.FlushAsync(ct));
         builder.Services.AddSingleton<VideoUses>().AddSingleton<UseRecorder>();

@@ -11,6 +11,7 @@ public sealed class StreamingDocument() : ApiDocument("Playback", "1.0.0", JsonN
         ["videoId"] = "The video's id.",
         ["track"] = "As in the multivariant playlist.",
         ["segmentId"] = "As in a playlist.",
+        ["slideId"] = "As in the public video's slides.",
     };
 
     internal static ParameterDoc Token { get; } = new("token", "query", "A playback token, for a private video or live stream.");

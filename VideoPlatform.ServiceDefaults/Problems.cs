@@ -104,6 +104,7 @@ public static class Problems
         "The video has no audio description in this language."
     );
     public static readonly Problem UnknownCaptions = new("unknown-captions", 404, "The video has no captions in this language.");
+    public static readonly Problem UnknownSlide = new("unknown-slide", 404, "The video has no such slide.");
     public static readonly Problem UnknownRoute = new("unknown-route", 404, "There is no such resource.");
     public static readonly Problem UnknownLogin = new("unknown-login", 404, "There is no such login, or it has ended.");
     public static readonly Problem UnknownApiKey = new("unknown-api-key", 404, "There is no such API key.");
@@ -132,6 +133,7 @@ public static class Problems
     );
     public static readonly Problem NotReady = new("not-ready", 409, "The video exists but is not ready for streaming.");
     public static readonly Problem CaptionConflict = new("caption-conflict", 409, "These captions cannot be added; see the detail.");
+    public static readonly Problem SlideConflict = new("slide-conflict", 409, "This cannot be done with the slides; see the detail.");
     public static readonly Problem PrivateVideo = new(
         "private-video",
         409,

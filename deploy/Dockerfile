@@ -22,6 +22,9 @@ RUN apt-get update && apt-get install -y --no-install-recommends ffmpeg fontconf
 
 FROM ${RUNTIME}
 ARG PROGRAM
+RUN [ "${PROGRAM}" != Processing.Worker ] || { apt-get update \
+    && apt-get install -y --no-install-recommends tesseract-ocr tesseract-ocr-deu tesseract-ocr-fra tesseract-ocr-spa \
+    && rm -rf /var/lib/apt/lists/* /var/cache/apt /var/log/*; }
 WORKDIR /app
 COPY ${PROGRAM}/release .
 RUN ln -s "/app/${PROGRAM}" /usr/local/bin/start

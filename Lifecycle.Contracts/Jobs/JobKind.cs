@@ -37,6 +37,9 @@ public sealed class JobKind(string name, TaskKind first = TaskKind.Finalize)
     /// <summary>Checks a video's file, and makes a version with only the smallest rendition (ADR 85).</summary>
     public static readonly JobKind Archive = new("archive") { IsIdle = true, SendsWebhooks = false };
 
+    /// <summary>Finds a video's slides, and reads their text (ADR 87).</summary>
+    public static readonly JobKind Slides = new("slides") { IsIdle = true, SendsWebhooks = false };
+
     /// <summary>The kinds above.</summary>
     public static readonly IReadOnlyList<JobKind> All =
     [

@@ -11,18 +11,18 @@ internal sealed class CaptionInputs(FfmpegRunner ffmpeg, ObjectStore objects, Sc
     public CaptionDecoder DecoderFor(TaskContext context) =>
         new(ffmpeg, JobSettings.Ingest(options), FfmpegRunner.CreateWorkDir(context.Scratch));
 
-    public async Task DownloadAsync(CaptionDecoder decoder, Track track, IReadOnlyList<Segment> segments, CancellationToken ct)
+    public async Task DownloadAsync(string path, Track track, IReadOnlyList<Segment> segments, CancellationToken ct)
     {
         scratch.Admit(segments.Sum(segment => segment.Object.Bytes), 0);
         await using FileStream target = new(
-            decoder.RenditionPath,
+            path,
             FileMode.CreateNew,
             FileAccess.Write,
             FileShare.Read,
             0,
             FileOptions.Asynchronous
         );
-        SandboxFiles.LetRead(decoder.RenditionPath);
+        SandboxFiles.LetRead(path);
         foreach (var stored in segments.Select(segment => segment.Object).Prepend(track.Init))
         {
             if (!await objects.CopyToAsync(stored.Key, target, ct))

@@ -70,7 +70,7 @@ internal sealed class SubtitlesTask(CaptionJobs jobs, CaptionInputs inputs, Sour
     {
         if ((track.Stream ?? subtitles.VideoStream) is null && work.Catalogue.Video is [.., var smallest])
         {
-            await inputs.DownloadAsync(decoder, smallest, smallest.Segments, ct);
+            await inputs.DownloadAsync(decoder.RenditionPath, smallest, smallest.Segments, ct);
             (path, subtitles) = (decoder.RenditionPath, new("mov", -work.Range.Start, [track]) { VideoStream = 0 });
         }
 

@@ -79,7 +79,7 @@ internal sealed class TranscribeTask(
     {
         var segments = track.Segments.Where(each => TimesOf(track, each).End > start && TimesOf(track, each).Start < end).ToList();
         var decoder = inputs.DecoderFor(context);
-        await inputs.DownloadAsync(decoder, track, segments, context.Stop);
+        await inputs.DownloadAsync(decoder.RenditionPath, track, segments, context.Stop);
         var first = TimesOf(track, segments[0]).Start - (segments[0] == track.Segments[0] ? track.Priming * 1000 / track.Timescale : 0);
         return (await decoder.ReadSpeechAsync(context.Stop)).Between(start - first, end - first);
     }

@@ -1,4 +1,5 @@
 using Lifecycle.Store.Workers;
+using Processing.Worker.Slides;
 using Processing.Worker.Tasks;
 
 namespace Processing.Worker.Pool;
@@ -16,6 +17,7 @@ public sealed partial class WorkLoop(
     PoolSlots slots,
     PollPace pace,
     WorkerFitness fitness,
+    TesseractCheck tesseract,
     TranscoderOptions transcoder,
     TimeProvider time,
     ILogger<WorkLoop> logger
@@ -84,7 +86,7 @@ public sealed partial class WorkLoop(
         var free = slots.FreeForTasks;
         ClaimRoom room = new(free, slots.Total, transcoder.MaxConcurrent)
         {
-            Encoders = fitness.AllEncoders,
+            Encoders = [.. fitness.AllEncoders, .. tesseract.Capabilities],
             FreeForIdleWork = slots.FreeForIdleWork,
             Extra = slots.AllowsExtra ? [.. _extra.Where(run => run.Value.IsCompleted).Select(run => run.Key)] : [],
         };

@@ -1,6 +1,7 @@
 using Lifecycle.Contracts.Videos;
 using Streaming.Api.Delivery;
 using Streaming.Api.Segments;
+using Streaming.Api.Slides;
 
 namespace Streaming.Api.Videos;
 
@@ -17,7 +18,8 @@ public sealed class VideoEndpoints(
     ObjectAnswer objects,
     ViewCounter views,
     UseRecorder uses,
-    CaptionFiles captions
+    CaptionFiles captions,
+    SlidePictures slides
 )
 {
     public void Map(IEndpointRouteBuilder routes)
@@ -52,6 +54,11 @@ public sealed class VideoEndpoints(
             .Describe("getStoryboardTimes", "Get the times of the storyboard's thumbnails")
             .Reads(StreamingDocument.Token)
             .Returns<string>(200, "A WebVTT file. Each cue refers to a part of the storyboard's image.", mediaType: "text/vtt");
+        MapRead("/slides/{slideId}", (context, video, grant) => slides.SendAsync(context, video.File, video.Range, grant))
+            .Describe("getPublishedSlidePicture", "Get the picture of an approved slide")
+            .Reads(StreamingDocument.Token)
+            .Returns(200, "A JPEG of at most 480 by 360 pixels.", new("image/jpeg"))
+            .Fails(Problems.UnknownSlide);
         MapRead("/conformance", (context, video, grant) => TextAnswer.SendAsync(context, video.Conformance, Caching.Short.For(grant)))
             .Describe("getPublishedConformance", "Get the conformance report")
             .Reads(StreamingDocument.Token)

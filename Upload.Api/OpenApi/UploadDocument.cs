@@ -29,6 +29,7 @@ internal sealed class UploadDocument() : ApiDocument("VideoPlatform", "3.0.0", J
         ["playlistId"] = ("The playlist's id.", Problems.UnknownPlaylist),
         ["shareLinkId"] = ("The share link's id.", Problems.UnknownShareLink),
         ["userOrGroupId"] = ("The id of an account or a group, or of an offer in the list.", Problems.UnknownGrantee),
+        ["slideId"] = ("The slide's id.", Problems.UnknownSlide),
         ["jobId"] = ("The job's id.", Problems.UnknownJob),
         ["language"] = ("A BCP 47 tag, such as en or pt-BR.", Problems.InvalidField),
         ["name"] = ("The name of an output file, as in the playlist.", Problems.UnknownRoute),

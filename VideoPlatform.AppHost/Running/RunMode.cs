@@ -13,6 +13,7 @@ internal static class RunMode
     {
         if (builder.ExecutionContext.IsRunMode)
         {
+            PinnedPrograms.Use(builder.Repository, PinnedPrograms.Tesseract);
             PinnedPrograms.Use(builder.Repository, PinnedPrograms.Platform);
             PinnedPrograms.Use(builder.Repository, MediaMtxServer.Name);
             if (builder.Configuration[ServerProcesses.ContainersSetting] is null && builder.HasStoreData)

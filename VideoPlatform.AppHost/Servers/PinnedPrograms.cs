@@ -8,6 +8,8 @@ public static class PinnedPrograms
     /// <summary>The list with the servers, ffmpeg and Node.js.</summary>
     public const string Platform = "platform";
 
+    public const string Tesseract = "tesseract";
+
     internal const string Setting = "VIDEOPLATFORM_PROGRAMS";
     internal const string Distribution = "distribution";
 

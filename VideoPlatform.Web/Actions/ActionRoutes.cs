@@ -25,6 +25,7 @@ internal static class ActionRoutes
         own.MapFileActions();
         own.MapCaptionActions();
         own.MapAudioDescriptionActions();
+        own.MapSlideActions();
         own.MapShareActions();
         own.MapModerationActions();
         own.MapTrashActions();

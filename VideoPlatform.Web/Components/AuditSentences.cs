@@ -15,6 +15,8 @@ internal static class AuditSentences
         ["video.set_captions"] = Text("{0} saved captions for “{1}”."),
         ["video.approve_captions"] = Text("{0} approved captions for “{1}”."),
         ["video.delete_captions"] = Text("{0} deleted captions of “{1}”."),
+        ["video.approve_slides"] = Text("{0} approved slides of “{1}”."),
+        ["video.delete_slides"] = Text("{0} deleted slides of “{1}”."),
         ["video.add_edge"] = Text("{0} added “{1}” to the edge nodes."),
         ["video.remove_edge"] = Text("{0} removed “{1}” from the edge nodes."),
         ["video.trim"] = Text("{0} trimmed the video “{1}”."),

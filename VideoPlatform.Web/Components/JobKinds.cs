@@ -16,6 +16,7 @@ internal static class JobKinds
             "subtitles" => Text("Subtitles from the video file"),
             "describe" => Text("Audio description"),
             "transcribe" => Text("Automatic captions"),
+            "slides" => Text("Slides"),
             "ingest" => Text("Adaptive stream"),
             _ => kind,
         };

@@ -9,6 +9,7 @@ import { audioDescription } from './player/audio.ts';
 import { beacon } from './player/beacon.ts';
 import { captionStyle } from './player/caption-style.ts';
 import { chapters } from './player/chapters.ts';
+import { slides } from './player/slides.ts';
 import { captions, speed } from './player/choices.ts';
 import { codecs } from './player/codecs.ts';
 import { cues } from './player/cues.ts';
@@ -52,6 +53,7 @@ function prepare(player) {
   const playbackToken = token(player, video, source => reload(undefined, source));
   if (playbackToken) access(player, video, playbackToken);
   chapters(player, video);
+  slides(video);
   moments(player, video);
   next(player, video);
   codecs(player, video);

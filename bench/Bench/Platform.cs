@@ -107,6 +107,7 @@ public sealed class Platform : IAsyncDisposable
             ["Worker__Slots"] = "1",
             ["Worker__Threads"] = "1",
             ["Encoding__Optimize"] = "off",
+            ["Slides__NewUploads"] = "false",
         };
         foreach (var (i, height) in options.Ladder.Index())
         {

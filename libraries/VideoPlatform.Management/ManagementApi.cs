@@ -28,6 +28,7 @@ using VideoPlatform.Management.Progress;
 using VideoPlatform.Management.Retention;
 using VideoPlatform.Management.Setup;
 using VideoPlatform.Management.Sharing;
+using VideoPlatform.Management.Slides;
 using VideoPlatform.Management.Sso;
 using VideoPlatform.Management.Trash;
 using VideoPlatform.Management.Usage;
@@ -44,7 +45,7 @@ public static class ManagementApi
     {
         services.AddVideoStore().AddEdgeStore().AddPlaybackStore().AddJobStore().AddMonitoringStore();
         services.AddCaptions();
-        services.AddAudioDescriptions();
+        services.AddAudioDescriptions().AddSlides();
         services.AddGroups().AddOffers();
         services.AddLti();
         services.AddEditing();
@@ -89,6 +90,7 @@ public static class ManagementApi
         routes.MapAudioDescriptions();
         routes.MapPrivatePlayback();
         routes.MapChapters();
+        routes.MapSlides();
         routes.MapPlaylists();
         routes.MapShareLinks();
         routes.MapGrants();

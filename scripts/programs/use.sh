@@ -14,4 +14,5 @@ use_programs() {
   local link=${BASH_SOURCE[0]%/*}/../../artifacts/programs/$1
   [[ ${VIDEOPLATFORM_PROGRAMS:-} == distribution || ! -d $link ]] || PATH=$(readlink "$link")/bin:$PATH
 }
+use_programs tesseract
 use_programs platform

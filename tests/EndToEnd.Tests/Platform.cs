@@ -283,6 +283,7 @@ public sealed class Platform : IAsyncLifetime
             ("Worker__ScratchPath", Scratch),
             ("Worker__Slots", "1"),
             ("Worker__Preset", "superfast"),
+            ("Slides__NewUploads", "false"),
             ("Encoding__Optimize", "off"), // however long the run takes
             ("Encoding__Preset", "veryfast"),
             ("Worker__BusyLiveLeaseSeconds", "5"), // other tests must not delay a takeover

@@ -2,6 +2,7 @@
 # The times of caches and the number of a task's attempts keep their defaults.
 settings:
   Leases__Seconds: 8
+  Slides__NewUploads: "false" # the checks count jobs
   Encoding__Optimize: "off" # the checks expect new versions only from edits
   Worker__SnoozeSeconds: 2
   Worker__RetryDelaysSeconds__0: 2

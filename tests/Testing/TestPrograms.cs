@@ -29,6 +29,9 @@ public static class TestPrograms
     [SuppressMessage("Usage", "CA2255", Justification = "Every test assembly loads this one to order its tests.")]
     internal static void PutOnPath()
     {
+        // The workers of all tests inherit this. Most tests count a video's jobs, and those of slides turn it on.
+        Environment.SetEnvironmentVariable("Slides__NewUploads", "false");
+        PinnedPrograms.Use(Repository.Root, PinnedPrograms.Tesseract);
         PinnedPrograms.Use(Repository.Root, "geckodriver");
         PinnedPrograms.Use(Repository.Root, "helm");
         PinnedPrograms.Use(Repository.Root, "mediamtx");

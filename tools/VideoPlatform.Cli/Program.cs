@@ -20,6 +20,7 @@ RootCommand root = new("Uploads, edits and exports videos. Run 'vp login', or se
     RetentionCommands.Trash(),
     RetentionCommands.Archive(),
     AudioDescriptionCommands.All(),
+    SlideCommands.All(),
     CaptionCommands.All(),
     ShareCommands.All(),
     CourseCommands.All(),

@@ -1,6 +1,7 @@
 using Lifecycle.Contracts.Captions;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Slides;
 
 namespace Lifecycle.Store.Captions;
 
@@ -15,6 +16,8 @@ internal static class CaptionVersions
         {
             await CaptionRows.IndexAsync(connection, videoId, captions, ct);
         }
+
+        await SlideRows.IndexAsync(connection, videoId, ct);
     }
 
     /// <summary>Copies the owner's tracks to a new file that has none in their languages. Words that a trim hid are left out.</summary>

@@ -35,6 +35,8 @@ grant select, delete on upload_sessions, upload_parts to processing_worker;
 grant update (idempotency_key) on upload_sessions to processing_worker;
 grant select, insert, update, delete on video_order, video_words to processing_worker;
 grant select, insert, update, delete on captions, caption_jobs, spoken_words, spoken_passages to processing_worker;
+grant select, insert, delete on slides to processing_worker;
+grant select, insert, update on slide_readers to processing_worker;
 grant select, insert on restorable_videos to processing_worker;
 grant select, delete on missing_copies to processing_worker;
 grant select, insert, update on optimizations to processing_worker;
@@ -55,7 +57,7 @@ grant select (id, owner_id, title, visibility, next_start_at, poster_at) on chan
 grant select, insert, update, delete on live_viewers to streaming_api;
 grant select (job_id) on dead_letters to streaming_api;
 grant select, insert, update on video_views, video_uses, viewing_days, viewing_batches to streaming_api;
-grant select on captions to streaming_api;
+grant select on captions, slides to streaming_api;
 grant select (id, owner_id, public_key) on signing_keys to streaming_api;
 grant select on grantees, user_grants, granted_videos, linked_videos to streaming_api;
 

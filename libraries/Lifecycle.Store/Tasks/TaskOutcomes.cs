@@ -3,6 +3,7 @@ using Lifecycle.Store.AudioDescriptions;
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;
+using Lifecycle.Store.Slides;
 using Lifecycle.Store.Transcripts;
 using Lifecycle.Store.Transitions;
 using Lifecycle.Store.Versions;
@@ -25,7 +26,8 @@ public sealed partial class TaskOutcomes(
     LifecycleDatabase database,
     JobDependencies dependencies,
     RetrySchedule schedule,
-    IOptions<TranscriptionOptions> transcription
+    IOptions<TranscriptionOptions> transcription,
+    IOptions<SlideOptions> slides
 )
 {
     /// <summary>
@@ -142,9 +144,15 @@ public sealed partial class TaskOutcomes(
                         : CaptionJobs.SourcePublishedAsync(run.Transaction, run.Video, ct)
                 );
                 await CaptionVersions.IndexAsync(run.Transaction.Connection, task.VideoId, ct);
-                if (transcription.Value.NewUploads && (run.Video.Version == 0 || task.Edit == EditKind.Replace))
+                var isNewFile = run.Video.Version == 0 || task.Edit == EditKind.Replace;
+                if (transcription.Value.NewUploads && isNewFile)
                 {
                     await CaptionJobs.TranscribeIfMissingAsync(run.Transaction, run.Video, ct);
+                }
+
+                if (slides.Value.NewUploads && isNewFile)
+                {
+                    await SlideJobs.StartIfPossibleAsync(run.Transaction, run.Video, ct);
                 }
             },
             ct

@@ -67,7 +67,7 @@ public sealed record ClaimedTask(
     /// <summary>Whether a viewer's request is waiting for it.</summary>
     public bool IsAwaited { get; init; }
 
-    /// <summary>What earlier runs of a chunk have made for viewers, as JSON.</summary>
+    /// <summary>What earlier runs of a chunk have made for viewers, or how far those of a search for slides got, as JSON.</summary>
     public string? EarlierOutput { get; init; }
 
     /// <summary>Those of the worker that has claimed it.</summary>

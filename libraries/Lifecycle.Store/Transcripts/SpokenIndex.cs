@@ -7,6 +7,9 @@ namespace Lifecycle.Store.Transcripts;
 /// <summary>Keeps <c>spoken_words</c>, which finds videos, and <c>spoken_passages</c>, which finds phrases and moments (ADR 51).</summary>
 internal static class SpokenIndex
 {
+    /// <summary>Stands in place of a language for the words on slides. No language tag is this long.</summary>
+    public const string Slides = "slides";
+
     /// <summary>Few enough that Postgres keeps a passage uncompressed in its row.</summary>
     private const int PassageWords = 50;
 
@@ -19,7 +22,7 @@ internal static class SpokenIndex
     /// <summary>A tsvector holds at most 1 MB of different words.</summary>
     private const int MaxVocabularyBytes = 500_000;
 
-    private static Task RemoveAsync(NpgsqlConnection connection, Guid videoId, string language, CancellationToken ct) =>
+    public static Task RemoveAsync(NpgsqlConnection connection, Guid videoId, string language, CancellationToken ct) =>
         connection.ExecuteAsync("delete from spoken_words where video_id = $1 and language = $2", [videoId, language], ct);
 
     /// <param name="shown">The cues of the served version.</param>

@@ -1,12 +1,13 @@
 using Lifecycle.Store.Captions;
 using Lifecycle.Store.Chapters;
 using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Slides;
 
 namespace Lifecycle.Store.Versions;
 
 /// <summary>
-/// Moves a video to another file. The old file keeps its captions, chapters and poster, and has them again when it is restored. A file
-/// that is served for the first time gets copies of what the owner has added, where viewers saw it.
+/// Moves a video to another file. The old file keeps its captions, chapters, slides and poster, and has them again when it is restored.
+/// A file that is served for the first time gets copies of what the owner has added, where viewers saw it.
 /// </summary>
 internal static class FileSwitch
 {
@@ -66,6 +67,7 @@ internal static class FileSwitch
             [video.Id, next.File, next.Title],
             ct
         );
+        await SlideJobs.CancelAsync(transaction, video, "The video's file was replaced.", ct);
         await CaptionJobs.SourcePublishedAsync(transaction, video, ct);
     }
 }

@@ -27,4 +27,8 @@ public sealed record CaptionList(IReadOnlyList<CaptionInfo> Captions, bool CanTr
 /// <param name="Owner">Only for admins.</param>
 public sealed record VideoNeedingCaptions(Guid Id, string? Title, string Visibility, long Views, string Reason, OwnerInfo? Owner);
 
-public sealed record MomentInfo(double Start, string Language, string Text);
+public sealed record MomentInfo(double Start, string Language, string Text)
+{
+    /// <summary>True if the text stands on a slide.</summary>
+    public bool? OnSlide { get; init; }
+}

@@ -52,6 +52,9 @@ public sealed record Video
     /// <summary>Timed texts that say what the video shows, for a player to speak.</summary>
     public IReadOnlyList<CaptionAddress> Descriptions { get; init; } = [];
 
+    /// <summary>Those that were approved. Only in a video that was read as a viewer reads it.</summary>
+    public IReadOnlyList<SlideAddress> Slides { get; init; } = [];
+
     public IReadOnlyList<MomentInfo> Moments { get; init; } = [];
     public DateTimeOffset? DeletedAt { get; init; }
 

@@ -85,7 +85,8 @@ public sealed class UsageMeter(LifecycleDatabase database, ObjectStore objects)
         await database.Source.ExecuteAsync(
             """
             update video_usage u set outputs = $5, exempt = $8,
-                renditions = $4 + (select coalesce(sum(bytes), 0) from captions where video_id = $1),
+                renditions = $4 + (select coalesce(sum(bytes), 0) from captions where video_id = $1)
+                    + (select coalesce(sum(bytes), 0) from slides where video_id = $1),
                 source = greatest($3, case when v.state <> 'DELETED' then v.source_bytes end),
                 due = now() + case
                     when v.state = 'UPLOADING' or exists (select from jobs where video_id = $1 and state = 'processing') then $6

@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Slides;
 using VideoPlatform.Management.Chapters;
 
 namespace VideoPlatform.Management.Videos;
@@ -38,6 +39,9 @@ public sealed record PublicVideoBody(
     /// <summary>In order; `start` is in seconds. Absent in lists.</summary>
     public IReadOnlyList<VideoChapter>? Chapters { get; init; }
 
+    /// <summary>Those that were approved, in order. Absent in lists, and if there are none.</summary>
+    public IReadOnlyList<SlideLink>? Slides { get; init; }
+
     /// <summary>Seconds to add to the description's timestamps, if the video was trimmed after they were written.</summary>
     public double? DescriptionShift { get; init; }
 
@@ -47,7 +51,7 @@ public sealed record PublicVideoBody(
     /// <summary>Timed texts that say what the video shows, for a player to speak. Present like `captions`.</summary>
     public IReadOnlyList<CaptionLink>? Descriptions { get; init; }
 
-    /// <summary>Only in the results of a search, if its words are spoken in the video.</summary>
+    /// <summary>Only in the results of a search, if its words are spoken in the video or stand on its slides.</summary>
     public IReadOnlyList<MomentBody>? Moments { get; init; }
 
     /// <summary>viewer or editor, if it is shared with the caller. Absent for the owner and for admins.</summary>
@@ -196,6 +200,7 @@ internal static class PublicVideoRoutes
         WatchableVideos videos,
         AuthorStore authors,
         ChapterReader reader,
+        SlideStore slides,
         CancellationToken ct
     )
     {
@@ -213,6 +218,7 @@ internal static class PublicVideoRoutes
         var body = PublicVideoBody.Of(VideoBody.Of(video, request, query)) with { Role = role, Owned = isOwn ? true : null };
         var (chapters, _, shift) = await reader.ReadAsync(video, body.Duration, ct);
         body = body with { Author = await authors.FindAsync(video.OwnerId, ct), Chapters = chapters, DescriptionShift = shift };
+        body = body with { Slides = SlideLink.AllOf(await slides.ListAsync(video.Id, ct), video.Id, request, query) };
         return PlainJson.Answer(body, VideoJson.Default.PublicVideoBody);
     }
 }

@@ -2,7 +2,7 @@ namespace VideoPlatform.Media.Ffmpeg;
 
 internal sealed record FfmpegCommand
 {
-    /// <summary><c>ffmpeg</c> or <c>ffprobe</c>.</summary>
+    /// <summary><c>ffmpeg</c>, <c>ffprobe</c>, or the name or path of another program.</summary>
     public string Tool { get; init; } = "ffmpeg";
 
     public required IReadOnlyList<string> Arguments { get; init; }
@@ -16,6 +16,9 @@ internal sealed record FfmpegCommand
     public required TimeSpan StallTimeout { get; init; }
 
     public required TimeSpan TotalTimeout { get; init; }
+
+    /// <summary>Of address space, if it needs less than ffmpeg gets.</summary>
+    public long MaxMemoryBytes { get; init; } = long.MaxValue;
 
     public int Niceness { get; init; } = FfmpegSandbox.DefaultNiceness;
 

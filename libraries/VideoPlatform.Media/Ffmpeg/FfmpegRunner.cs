@@ -65,7 +65,7 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
         var sourceBytes = command.SourcePath is { } source ? new FileInfo(source).Length : 0;
         var wrapped = launch.Sandbox.Wrap(
             [launch.Program, .. command.Arguments],
-            command.Tool == "ffprobe" ? Math.Min(FfmpegPrograms.ProbeMemory, programs.MemoryBytes) : programs.MemoryBytes,
+            Math.Min(command.Tool == "ffprobe" ? FfmpegPrograms.ProbeMemory : command.MaxMemoryBytes, programs.MemoryBytes),
             (long)command.TotalTimeout.TotalSeconds * CpuSecondsPerSecond,
             (2 * sourceBytes) + FileSizeSlackBytes,
             launch.DropsUser,
@@ -166,6 +166,7 @@ public sealed partial class FfmpegRunner(TimeProvider time, FfmpegPrograms progr
         // From 7.0, each output has two threads. glibc would reserve 64 MiB for each, which counts against the memory limit.
         start.Environment["MALLOC_ARENA_MAX"] = "2";
         start.Environment["SVT_LOG"] = "1"; // SVT-AV1 prints its own messages: errors only
+        start.Environment["OMP_THREAD_LIMIT"] = "1"; // Tesseract has one slot
         return start;
     }
 

@@ -56,6 +56,7 @@ internal sealed partial class InstalledPrograms(TimeProvider time)
             .Select(library => Executables.RealPath(library))
             .OfType<string>()
             .Select(library => Directory.GetParent(library) is { Name: "lib" or "lib64" } parent ? parent.FullName : library)
+            .Append($"{folder}/../share/tessdata") // Tesseract's languages
             .Append($"{folder}/../ssl/cacert.pem"); // conda's root certificates
     }
 

@@ -96,6 +96,8 @@ internal sealed record FolderListing(IReadOnlyList<VideoFiles> Videos, string? P
         {
             _ when YtDlpInfo.IsLeftover(path) => "It is a part of a download.",
             _ when DescribedFile.Parse(path) is not null => "It is named like an audio description, but no video has its name.",
+            _ when path.EndsWith(FolderNames.SlidesEnding, StringComparison.OrdinalIgnoreCase) =>
+                "Slides are found again in the video, and need a new approval.",
             ".scc" or ".mcc" or ".stl" or ".smi" or ".sub" or ".idx" or ".sup" or ".lrc" or ".json3" or ".srv3" =>
                 "Captions in this format are not read. Convert them to SRT or WebVTT.",
             ".description" when File.Exists(Path.ChangeExtension(path, YtDlpInfo.Ending)) =>

@@ -7,6 +7,7 @@ namespace VideoPlatform.Cli.Folders;
 /// <summary>What the names in a library's folder mean.</summary>
 internal static partial class FolderNames
 {
+    public const string SlidesEnding = ".slides.zip";
     public const string Playlists = "playlists.json";
 
     /// <summary>Of up to 4 bytes each. With an id and a language they fit the usual 255 bytes.</summary>

@@ -168,6 +168,7 @@ internal sealed class LibraryExport(VideoPlatformClient client, MoveReport repor
             );
         }
 
+        await new SlideExport(client, video.Id).RunAsync(path, ct);
         if (video.CustomPoster)
         {
             await LocalFiles.WriteAsync(Path.ChangeExtension(path, "poster.jpg"), file => client.DownloadPosterAsync(video.Id, file, ct));
