@@ -15,7 +15,10 @@ public sealed record Slide(double Start, double Complete, double End, string Tex
     public const int MaxPictureBytes = 200_000;
 
     /// <summary>Recognition gives slightly different words for two frames of the same slide.</summary>
-    private const double MinSharedWords = 0.8;
+    private const double MinSharedLetters = 0.8;
+
+    /// <summary>It also sees letters in a pointer or a camera's frame.</summary>
+    private const int StrayLetters = 2;
 
     public string Heading => Text.Split('\n')[0];
 
@@ -27,16 +30,20 @@ public sealed record Slide(double Start, double Complete, double End, string Tex
     public (Slide Slide, bool IsNext)? Join(Slide next)
     {
         var (words, others) = (WordsOf(Text[Heading.Length..]), WordsOf(next.Text[next.Heading.Length..]));
-        var shared = words.Intersect(others, StringComparer.Ordinal).Count();
-        var isOneBare = (words.Count == 0) != (others.Count == 0); // such as the title of a section
-        if (isOneBare || !WordsOf(Heading).SetEquals(WordsOf(next.Heading)) || shared < MinSharedWords * Math.Min(words.Count, others.Count))
+        var (letters, nextLetters) = (words.Sum(word => word.Length), others.Sum(word => word.Length));
+        var shared = words.Where(others.Contains).Sum(word => word.Length);
+        var isOneBare = (letters > StrayLetters) != (nextLetters > StrayLetters); // such as the title of a section
+        if (isOneBare || shared < MinSharedLetters * Math.Min(letters, nextLetters) || !WordsOf(Heading).SetEquals(WordsOf(next.Heading)))
         {
             return null;
         }
 
-        return others.Count > words.Count ? (next with { Start = Start }, true)
-            : others.Count == words.Count ? (this with { End = next.End }, false)
-            : (this, false);
+        return (nextLetters - letters) switch
+        {
+            > StrayLetters => (next with { Start = Start }, true),
+            < -StrayLetters => (this, false),
+            _ => (this with { End = next.End }, false),
+        };
     }
 
     private static HashSet<string> WordsOf(string text) =>

@@ -173,6 +173,23 @@ begin
     return null;
 end $function$;
 
+CREATE OR REPLACE FUNCTION public.forget_slides()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'public', 'pg_temp'
+AS $function$
+declare
+    video uuid := to_jsonb(old) ->> tg_argv[0];
+begin
+    if tg_table_name = 'video_sources' then
+        delete from slides where video_id = video and source_key = coalesce(old.source_key, '');
+    elsif (select state = 'DELETED' from videos where id = video) and not exists (select from restorable_videos where video_id = video) then
+        delete from slides where video_id = video;
+    end if;
+    return null;
+end $function$;
+
 CREATE OR REPLACE FUNCTION public.forget_viewing()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -1465,6 +1482,7 @@ create table restorable_videos (
     PRIMARY KEY (video_id)
 );
 CREATE CONSTRAINT TRIGGER forget_captions AFTER DELETE ON restorable_videos DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION forget_captions('video_id');
+CREATE CONSTRAINT TRIGGER forget_slides AFTER DELETE ON restorable_videos DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION forget_slides('video_id');
 CREATE CONSTRAINT TRIGGER forget_viewing AFTER DELETE ON restorable_videos DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION forget_viewing('video_id');
 CREATE INDEX restorable_videos_until ON restorable_videos USING btree (until);
 
@@ -1556,6 +1574,29 @@ create table site (
     CHECK (trash_days >= 0 AND trash_days <= 365),
     CHECK (trash_months > 1)
 );
+
+create table slide_readers (
+    is_only boolean not null default true,
+    last_seen timestamp with time zone not null,
+    PRIMARY KEY (is_only),
+    CHECK (is_only)
+);
+
+create table slides (
+    id uuid not null,
+    video_id uuid not null,
+    source_key text not null,
+    starts_at double precision not null,
+    complete_at double precision not null,
+    ends_at double precision not null,
+    text text not null,
+    picture bytea not null,
+    bytes integer not null,
+    is_approved boolean not null default false,
+    PRIMARY KEY (id)
+);
+CREATE INDEX slides_video ON slides USING btree (video_id, source_key, starts_at);
+CREATE TRIGGER count_slides AFTER INSERT OR DELETE ON slides FOR EACH ROW EXECUTE FUNCTION count_captions();
 
 create table spoken_passages (
     video_id uuid not null,
@@ -1898,6 +1939,7 @@ create table video_sources (
     poster_at double precision,
     deleted_captions text[] not null default '{}'::text[]
 );
+CREATE TRIGGER forget_slides AFTER DELETE ON video_sources FOR EACH ROW EXECUTE FUNCTION forget_slides('video_id');
 CREATE UNIQUE INDEX video_sources_key ON video_sources USING btree (video_id, COALESCE(source_key, ''::text));
 
 create table video_usage (
@@ -2016,6 +2058,7 @@ create table videos (
     CHECK (taken_down_at IS NULL OR state = 'DELETED'::text) NOT VALID
 );
 CREATE CONSTRAINT TRIGGER forget_captions AFTER UPDATE OF state ON videos DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.state = 'DELETED'::text) EXECUTE FUNCTION forget_captions('id');
+CREATE CONSTRAINT TRIGGER forget_slides AFTER UPDATE OF state ON videos DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.state = 'DELETED'::text) EXECUTE FUNCTION forget_slides('id');
 CREATE CONSTRAINT TRIGGER forget_viewing AFTER UPDATE OF state ON videos DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.state = 'DELETED'::text) EXECUTE FUNCTION forget_viewing('id');
 CREATE INDEX videos_client ON videos USING btree (client, created_at) WHERE client IS NOT NULL;
 CREATE INDEX videos_edge ON videos USING btree (id) WHERE edge;
@@ -2349,6 +2392,7 @@ alter table share_links add FOREIGN KEY (id) REFERENCES signing_keys(id) ON DELE
 alter table share_links add FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE CASCADE;
 alter table share_links add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table signing_keys add FOREIGN KEY (owner_id) REFERENCES users(id) ON DELETE CASCADE;
+alter table slides add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table spoken_passages add FOREIGN KEY (video_id, language) REFERENCES spoken_words(video_id, language) ON DELETE CASCADE;
 alter table spoken_words add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table stream_steps add FOREIGN KEY (stream_id) REFERENCES streams(id) ON DELETE CASCADE;

@@ -25,18 +25,20 @@ public sealed class SetupTests : IDisposable
     [InlineData("micromamba")]
     [InlineData("mamba")]
     [InlineData("conda")]
-    public async Task The_pinned_list_is_installed_once_with_one_line_of_progress_and_only_into_the_cache(string installer)
+    public async Task Each_pinned_list_is_installed_once_with_one_line_of_progress_and_only_into_the_cache(string installer)
     {
         var lines = await RunAsync(
             $"installer {installer} 'mkdir ~/.conda; echo \"$7\" > ~/.conda/environments.txt'; setup; setup; ls -A home"
         );
 
         Assert.StartsWith("Installing postgresql ", lines[0], StringComparison.Ordinal);
-        Assert.Equal(["exit 0", "exit 0", ".cache"], lines[1..]);
-        var call = Assert.Single(await File.ReadAllLinesAsync(Path.Combine(_folder.FullName, "calls"), Ct));
+        Assert.StartsWith("Installing tesseract ", lines[1], StringComparison.Ordinal);
+        Assert.Equal(["exit 0", "exit 0", ".cache"], lines[2..]);
+        var calls = await File.ReadAllLinesAsync(Path.Combine(_folder.FullName, "calls"), Ct);
+        Assert.Equal(2, calls.Length);
         var prefix = new DirectoryInfo(Path.Combine(_folder.FullName, "clone/artifacts/programs/platform")).LinkTarget;
         Assert.StartsWith(Path.Combine(_folder.FullName, "home/.cache/videoplatform/"), prefix, StringComparison.Ordinal);
-        Assert.Contains($"--override-channels --channel conda-forge --prefix {prefix} postgresql=", call, StringComparison.Ordinal);
+        Assert.Contains($"--override-channels --channel conda-forge --prefix {prefix} postgresql=", calls[0], StringComparison.Ordinal);
     }
 
     [Fact]

@@ -34,6 +34,11 @@ public sealed class SlideJobs(LifecycleDatabase database)
 
     private const string HasReader = "exists (select from slide_readers where last_seen > now() - $1)";
 
+    private const string IsFirstServed = """
+        select not exists (select from videos v join video_sources s on s.video_id = v.id and s.source_key is not distinct from v.source_key
+            where v.id = $1 and s.was_served)
+        """;
+
     /// <summary>Records that a worker with Tesseract runs.</summary>
     public Task AnnounceReaderAsync(CancellationToken ct) =>
         database.Source.ExecuteAsync(
@@ -104,10 +109,13 @@ public sealed class SlideJobs(LifecycleDatabase database)
             ct
         );
 
-    /// <summary>Follows the publication of a new file.</summary>
+    /// <summary>Follows the publication of another file. One that is restored keeps its slides, and what was decided about them.</summary>
     internal static async Task StartIfPossibleAsync(LifecycleTransaction transaction, LockedVideo video, CancellationToken ct)
     {
-        if (await CheckAsync(transaction, video.Id, ct) == SlideRequest.Accepted)
+        if (
+            await CheckAsync(transaction, video.Id, ct) == SlideRequest.Accepted
+            && await transaction.Connection.ScalarAsync<bool>(IsFirstServed, [video.Id], ct)
+        )
         {
             await StartAsync(transaction, video, ct);
         }

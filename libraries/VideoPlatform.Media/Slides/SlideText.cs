@@ -80,7 +80,7 @@ internal static class SlideText
         }
 
         return lines
-            .Where(words => words.Exists(word => word is { Confidence: >= MinConfidence, Letters: > 1 }))
+            .Where(words => words.Exists(word => word.IsSure || word is { Confidence: >= MinConfidence, Letters: > 2 }))
             .Select(words => new Line([.. words.SkipWhile(word => word.IsBullet).Where(word => !word.IsSpeck)]));
     }
 

@@ -48,7 +48,7 @@ internal static class EveryPage
         await CheckAsync(visitor.Page, "/usage", $"/watch/{video}/report", "/webhooks");
         var playlist = (await account.PostAsync("/api/v1/playlists", new { title = "7b", video_ids = new[] { video } })).GetProperty("id");
         await CheckAsync(visitor.Page, "/playlists", $"/playlists/{playlist}", $"/playlists/{playlist}/edit", "/courses");
-        await CheckAsync(visitor.Page, $"/videos/{video}?tab=captions", $"/videos/{video}?tab=chapters");
+        await CheckAsync(visitor.Page, $"/videos/{video}?tab=captions", $"/videos/{video}?tab=chapters", $"/videos/{video}?tab=slides");
         await CheckAsync(admin.Page, "/admin/setup", "/admin/site", "/groups", "/admin/lti");
         var group = (await platform.Admin.PostForJsonAsync("/api/v1/groups", new { name = $"{video:N}" })).GetProperty("id");
         await CheckAsync(admin.Page, $"/groups/{group}");
