@@ -51,7 +51,8 @@ internal sealed class SlidesTask(
         var (origin, stills) = await ScanAsync(context, small, Math.Max(0, start - OverlapSeconds), end);
         foreach (var still in stills.TakeWhile(_ => slides.Count < room))
         {
-            if (await ReadAsync(context, large, TimeOf(still.Best), languages) is ({ } text, { Length: <= Slide.MaxPictureBytes } picture))
+            var (text, picture) = await ReadAsync(context, large, TimeOf(still.Best), still.Moving, languages);
+            if (text is not null && picture.Length <= Slide.MaxPictureBytes)
             {
                 Slide slide = new(offset + TimeOf(still.Start), offset + TimeOf(still.Best), offset + TimeOf(still.End - 1), text);
                 Add(slides, new(slide, picture));
@@ -88,7 +89,7 @@ internal sealed class SlidesTask(
         return (start, SlideDetector.Find(await frames.ReadSmallAsync(start - StartOf(track, segments[0]), end - start, context.Stop)));
     }
 
-    private async Task<(string? Text, byte[] Picture)> ReadAsync(TaskContext context, Track track, double seconds, string languages)
+    private async Task<(string? Text, byte[] Picture)> ReadAsync(TaskContext context, Track track, double seconds, Cells moving, string languages)
     {
         var segment = track.Segments.LastOrDefault(each => StartOf(track, each) <= seconds, track.Segments[0]);
         using SlideFrames frames = new(ffmpeg, JobSettings.Ingest(worker), context.Scratch);
@@ -96,7 +97,7 @@ internal sealed class SlidesTask(
         var picture = await frames.ExtractAsync(seconds - StartOf(track, segment), context.Stop);
         try
         {
-            return (await tesseract.ReadAsync(frames.WorkDir, SlideFrames.Page, languages, context.Stop), picture);
+            return (await tesseract.ReadAsync(frames.WorkDir, SlideFrames.Page, moving, languages, context.Stop), picture);
         }
         catch (MediaFailureException failure) when (failure.Failure.Category == FailureCategory.Timeout)
         {

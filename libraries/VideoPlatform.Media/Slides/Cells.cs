@@ -13,6 +13,10 @@ internal sealed class Cells
 
     public bool this[int cell] => _has[cell];
 
+    /// <summary>Whether it has the cell at these shares of the frame's width and height.</summary>
+    public bool Covers(double x, double y) =>
+        this[(Math.Clamp((int)(y * Rows), 0, Rows - 1) * Columns) + Math.Clamp((int)(x * Columns), 0, Columns - 1)];
+
     public static Cells Where(Func<int, bool> has)
     {
         Cells cells = new();

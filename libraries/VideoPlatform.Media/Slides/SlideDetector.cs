@@ -1,12 +1,10 @@
-using System.Runtime.InteropServices;
-
 namespace VideoPlatform.Media.Slides;
 
 /// <summary>The frames of one slide, by their numbers.</summary>
 /// <param name="Complete">The first frame after its last addition.</param>
 /// <param name="End">Exclusive.</param>
-[StructLayout(LayoutKind.Auto)]
-internal readonly record struct Still(int Start, int Complete, int End)
+/// <param name="Moving">Where a camera or a film is in the best frame.</param>
+internal sealed record Still(int Start, int Complete, int End, Cells Moving)
 {
     /// <summary>The frame to read. An encoder can need a moment to make a changed frame sharp.</summary>
     public int Best => Complete + SlideDetector.SteadyFrames - 2;
@@ -40,28 +38,25 @@ internal static class SlideDetector
         Cells[] steps = [.. frames.Zip(frames.Skip(1), (frame, next) => frame.ChangesTo(next))];
         var camera = Changing(steps, (int)Math.Max(2 * MotionSteps, CameraShare * steps.Length)).Boxed(MaxCameraCells);
         List<Still> stills = [];
-        Cells hidden = new(); // what moved in the best frame of the last slide
         for (var at = 0; at + SteadyFrames <= frames.Count; at++)
         {
             var near = steps[Math.Max(0, at + 1 - MotionSteps)..Math.Min(steps.Length, at + 1 + MotionSteps)];
             var moving = Changing(near, MotionSteps).Boxed().With(camera);
-            Still here = new(at, at, at + SteadyFrames);
+            Still here = new(at, at, at + SteadyFrames, moving);
             var frame = frames[here.Best];
             if (moving.Count > MaxMovingCells || !IsSteady(at, moving) || !frame.LooksLikeSlide(moving))
             {
                 continue;
             }
 
-            if (stills is [.., var last] && frames[last.Best].ErasedIn(frame).Without(moving).Without(hidden).Count <= PointerCells)
+            if (stills is [.., var last] && frames[last.Best].ErasedIn(frame).Without(moving).Without(last.Moving).Count <= PointerCells)
             {
                 var isFuller = frames[last.Best].ChangesTo(frame).Without(moving).Count > 2 * PointerCells;
-                stills[^1] = last with { Complete = isFuller ? at : last.Complete, End = here.End };
-                hidden = isFuller ? moving : hidden;
+                stills[^1] = isFuller ? here with { Start = last.Start } : last with { End = here.End };
             }
             else
             {
                 stills.Add(here);
-                hidden = moving;
             }
         }
 

@@ -12,6 +12,7 @@ internal static class SlideText
     private const double MinConfidence = 40;
 
     private const double SureConfidence = 80;
+    private const double MovingConfidence = 92;
     private const int MinSureLetters = 5;
 
     /// <summary>Navigation bars and footers are smaller.</summary>
@@ -20,10 +21,11 @@ internal static class SlideText
     private const double HeadingZone = 0.25;
     private const double FooterZone = 0.92;
 
+    /// <param name="moving">Where a camera or a film is. Only very clear words count there.</param>
     /// <returns>The lines with the heading first, or <see langword="null"/> if the frame has no text.</returns>
-    public static string? Of(IEnumerable<string> rows)
+    public static string? Of(IEnumerable<string> rows, Cells moving)
     {
-        var lines = LinesOf(rows).Where(line => line.Top < FooterZone || line.Size >= MinHeadingSize).ToList();
+        var lines = LinesOf(rows, moving).Where(line => line.Top < FooterZone || line.Size >= MinHeadingSize).ToList();
         if (lines.SelectMany(line => line.Words).Where(word => word.IsSure).Sum(word => word.Letters) < MinSureLetters)
         {
             return null;
@@ -53,15 +55,15 @@ internal static class SlideText
         return second is null ? [first] : [first, second];
     }
 
-    private static IEnumerable<Line> LinesOf(IEnumerable<string> rows)
+    private static IEnumerable<Line> LinesOf(IEnumerable<string> rows, Cells moving)
     {
-        var (pageHeight, key) = (1.0, "");
+        var (pageWidth, pageHeight, key) = (1.0, 1.0, "");
         List<List<Word>> lines = [];
         foreach (var row in rows.Select(row => row.Split('\t')).Where(row => row.Length == 12))
         {
             double[] numbers = [.. row[6..11].Select(each => double.TryParse(each, CultureInfo.InvariantCulture, out var n) ? n : 0)];
             var text = string.Concat(row[11].EnumerateRunes().Where(rune => !Rune.IsControl(rune) && rune != Rune.ReplacementChar)).Trim();
-            pageHeight = row[0] == "1" ? Math.Max(1, numbers[3]) : pageHeight;
+            (pageWidth, pageHeight) = row[0] == "1" ? (Math.Max(1, numbers[2]), Math.Max(1, numbers[3])) : (pageWidth, pageHeight);
             if (row[0] != "5" || text == "" || !numbers.All(double.IsFinite))
             {
                 continue;
@@ -69,6 +71,12 @@ internal static class SlideText
 
             var box = Array.ConvertAll(numbers, each => each / pageHeight);
             Word word = new(text, box[0], box[1], box[2], box[3], numbers[4]);
+            var middle = (word.Left + word.Right) / 2 * pageHeight / pageWidth;
+            if (word.Confidence < MovingConfidence && moving.Covers(middle, word.Top + (word.Height / 2)))
+            {
+                continue;
+            }
+
             // A logo or a sidebar at the same height is not part of the line. Its border is read as a bar.
             if (key != string.Join(' ', row[1..5]) || text == "|" || word.Left - lines[^1][^1].Right > 2.5 * Math.Max(word.Height, lines[^1][^1].Height))
             {

@@ -40,8 +40,8 @@ public sealed class Tesseract(FfmpegRunner sandbox, string program)
     /// <param name="image">A file in the work folder.</param>
     /// <returns>See <see cref="SlideText.Of"/>.</returns>
     /// <exception cref="MediaFailureException">It failed, or reached a limit.</exception>
-    public async Task<string?> ReadAsync(string workDir, string image, string languages, CancellationToken ct) =>
-        SlideText.Of(await RunAsync([image, "-", "-l", languages, .. "--psm 11 --dpi 200 -c tessedit_create_tsv=1".Split(' ')], workDir, ct));
+    internal async Task<string?> ReadAsync(string workDir, string image, Cells moving, string languages, CancellationToken ct) =>
+        SlideText.Of(await RunAsync([image, "-", "-l", languages, .. "--psm 11 --dpi 200 -c tessedit_create_tsv=1".Split(' ')], workDir, ct), moving);
 
     private async Task<List<string>> RunAsync(string[] arguments, string workDir, CancellationToken ct)
     {

@@ -34,7 +34,7 @@ public sealed class FoundSlideTests(Studio studio, Servers servers) : IClassFixt
             """;
         const string Expected = "0 Osmosis: Water follows salt; 6 Turgor: Plants stand upright: Leaves wilt without it; 16 Questions";
         Assert.Equal(Expected, await studio.Store.ScalarAsync<string>(Found, video));
-        Assert.Null(await studio.Store.ScalarAsync<string>(Found, film));
+        Assert.Equal(0, (await studio.CallAsync(film, "GET /slides", 200)).GetProperty("slides").GetArrayLength());
         Assert.Equal("none", await StatusAsync(earlier));
         var first = (await studio.CallAsync(video, "GET /slides", 200)).GetProperty("slides")[0].GetProperty("id");
         var picture = await studio.Owner.GetByteArrayAsync($"/api/v1/videos/{video}/slides/{first}/picture", Ct);

@@ -15,7 +15,7 @@ public sealed class SlideDetectorTests
     {
         var stills = Find(60, at => at < 40 ? Slide(0, lines: 1 + (at / 10)) : Slide(1));
 
-        Assert.Equal([new(0, 30, 40), new(40, 40, 60)], stills);
+        Assert.Equal([(0, 30, 40), (40, 40, 60)], stills.Select(still => (still.Start, still.Complete, still.End)));
     }
 
     [Fact]

@@ -6,7 +6,7 @@ namespace Media.Tests.Slides;
 public sealed class SlideTextTests
 {
     [Fact]
-    public void The_heading_comes_first_and_bars_footers_and_guesses_are_left_out()
+    public void The_heading_comes_first_and_bars_footers_films_and_guesses_are_left_out()
     {
         var text = Read(
             (10, 15, 96, "Introduction Methods Results"),
@@ -14,6 +14,7 @@ public sealed class SlideTextTests
             (140, 50, 95, "the gradient"),
             (300, 35, 92, "• Cells swell"),
             (500, 90, 20, "xqz wvw"),
+            (680, 30, 85, "seen in a film"),
             (970, 15, 96, "Biology 7b")
         );
 
@@ -28,7 +29,7 @@ public sealed class SlideTextTests
     public void A_frame_without_sure_words_has_no_text()
     {
         Assert.Null(Read((100, 50, 60, "maybe some words"), (300, 50, 95, "ab")));
-        Assert.Null(SlideText.Of(["", "5\t1", "5\t1\t1\t1\t1\t1\tNaN\tx\t1\t1\t99\tbroken"]));
+        Assert.Null(SlideText.Of(["", "5\t1", "5\t1\t1\t1\t1\t1\tNaN\tx\t1\t1\t99\tbroken"], new()));
     }
 
     [Fact]
@@ -76,5 +77,5 @@ public sealed class SlideTextTests
                     let width = word.Length * line.Height / 2
                     select $"5\t1\t{number}\t1\t1\t1\t{left}\t{line.Top}\t{width}\t{line.Height}\t{line.Confidence}\t{word}"
             ),
-        ]);
+        ], Cells.Where(cell => cell / Cells.Columns == 12)); // a film from 667 to 722
 }
