@@ -14,14 +14,7 @@ internal sealed class CaptionInputs(FfmpegRunner ffmpeg, ObjectStore objects, Sc
     public async Task DownloadAsync(string path, Track track, IReadOnlyList<Segment> segments, CancellationToken ct)
     {
         scratch.Admit(segments.Sum(segment => segment.Object.Bytes), 0);
-        await using FileStream target = new(
-            path,
-            FileMode.CreateNew,
-            FileAccess.Write,
-            FileShare.Read,
-            0,
-            FileOptions.Asynchronous
-        );
+        await using FileStream target = new(path, FileMode.CreateNew, FileAccess.Write, FileShare.Read, 0, FileOptions.Asynchronous);
         SandboxFiles.LetRead(path);
         foreach (var stored in segments.Select(segment => segment.Object).Prepend(track.Init))
         {

@@ -89,7 +89,13 @@ internal sealed class SlidesTask(
         return (start, SlideDetector.Find(await frames.ReadSmallAsync(start - StartOf(track, segments[0]), end - start, context.Stop)));
     }
 
-    private async Task<(string? Text, byte[] Picture)> ReadAsync(TaskContext context, Track track, double seconds, Cells moving, string languages)
+    private async Task<(string? Text, byte[] Picture)> ReadAsync(
+        TaskContext context,
+        Track track,
+        double seconds,
+        Cells moving,
+        string languages
+    )
     {
         var segment = track.Segments.LastOrDefault(each => StartOf(track, each) <= seconds, track.Segments[0]);
         using SlideFrames frames = new(ffmpeg, JobSettings.Ingest(worker), context.Scratch);

@@ -16,9 +16,15 @@ public sealed class SlidePageTests(Site site) : IClassFixture<Site>
     [InlineData("completed", false, Slide + "true}", "Viewers see these slides", "Use the headings as chapters")]
     public async Task The_tab_shows_each_state(string status, bool canFind, string slides, params string[] expected)
     {
-        var job = status is "none" or "completed" ? "null" : $$$"""{"status":"{{{status}}}","progress":40,"error":{"reason":"No <disk>."}}""";
+        var job = status is "none" or "completed"
+            ? "null"
+            : $$$"""{"status":"{{{status}}}","progress":40,"error":{"reason":"No <disk>."}}""";
         site.Answer(Api, 200, Fixtures.Video);
-        site.Answer($"{Api}/slides", 200, $$"""{"status":"{{status}}","can_find":{{(canFind ? "true" : "false")}},"slides":[{{slides}}],"job":{{job}}}""");
+        site.Answer(
+            $"{Api}/slides",
+            200,
+            $$"""{"status":"{{status}}","can_find":{{(canFind ? "true" : "false")}},"slides":[{{slides}}],"job":{{job}}}"""
+        );
         var (_, html, _) = await site.OpenAsync($"/videos/{Fixtures.Id}?tab=slides");
         Assert.All(expected, text => Assert.Contains(text, html, StringComparison.Ordinal));
     }

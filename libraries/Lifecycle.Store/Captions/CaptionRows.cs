@@ -176,7 +176,8 @@ internal static class CaptionRows
     public static Task<int> DeleteAsync(NpgsqlConnection connection, Guid videoId, string language, CancellationToken ct) =>
         connection.ExecuteAsync(
             $"""
-            with unindexed as (delete from spoken_words where video_id = $1 and $2 in (language, '*') and language <> '{SpokenIndex.Slides}'),
+            with unindexed as (delete from spoken_words where video_id = $1 and $2 in (language, '*')
+                and language not in ('{SpokenIndex.Slides}', '{SpokenIndex.Headings}')),
             noted as (
                 update video_sources set deleted_captions = case when $2 like {Descriptions} then deleted_captions
                     when cardinality(deleted_captions) < {2 * CaptionTrack.MaxPerVideo}

@@ -55,18 +55,20 @@ internal static class SlideRows
     /// <summary>Makes the search find the approved slides that the served version shows, and no others.</summary>
     public static async Task IndexAsync(NpgsqlConnection connection, Guid videoId, CancellationToken ct)
     {
-        List<Cue> lines =
-        [
-            .. from shown in await ListAsync(connection, videoId, ct)
-            where shown.IsApproved
-            from line in shown.Slide.Text.Split('\n')
-            let start = Cue.MillisecondsOf(shown.Start)
-            select new Cue(start, start, WebUtility.HtmlEncode(line)),
-        ];
-        await (
-            lines.Count > 0
-                ? SpokenIndex.WriteAsync(connection, videoId, SpokenIndex.Slides, lines, ct)
-                : SpokenIndex.RemoveAsync(connection, videoId, SpokenIndex.Slides, ct)
-        );
+        var approved = (await ListAsync(connection, videoId, ct)).FindAll(shown => shown.IsApproved);
+        await WriteAsync(SpokenIndex.Slides, slide => slide.Text);
+        await WriteAsync(SpokenIndex.Headings, slide => slide.Heading);
+
+        Task WriteAsync(string track, Func<Slide, string> textOf)
+        {
+            var lines =
+                from shown in approved
+                from line in textOf(shown.Slide).Split('\n')
+                let start = Cue.MillisecondsOf(shown.Start)
+                select new Cue(start, start, WebUtility.HtmlEncode(line));
+            return approved.Count > 0
+                ? SpokenIndex.WriteAsync(connection, videoId, track, lines, ct)
+                : SpokenIndex.RemoveAsync(connection, videoId, track, ct);
+        }
     }
 }

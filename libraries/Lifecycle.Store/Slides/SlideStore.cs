@@ -64,7 +64,13 @@ public sealed class SlideStore(LifecycleDatabase database)
         return true;
     }
 
-    private static async Task CommitAsync(LifecycleTransaction transaction, LockedVideo video, string action, int count, CancellationToken ct)
+    private static async Task CommitAsync(
+        LifecycleTransaction transaction,
+        LockedVideo video,
+        string action,
+        int count,
+        CancellationToken ct
+    )
     {
         if (count > 0)
         {

@@ -10,6 +10,9 @@ internal static class SpokenIndex
     /// <summary>Stands in place of a language for the words on slides. No language tag is this long.</summary>
     public const string Slides = "slides";
 
+    /// <summary>The same for their headings alone, which lead to better moments.</summary>
+    public const string Headings = "headings";
+
     /// <summary>Few enough that Postgres keeps a passage uncompressed in its row.</summary>
     private const int PassageWords = 50;
 

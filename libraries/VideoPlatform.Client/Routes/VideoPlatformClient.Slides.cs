@@ -25,5 +25,6 @@ public sealed partial class VideoPlatformClient
         RunAsync(new(Delete, $"/api/v1/videos/{videoId}/slides/{slideId}"), ct);
 
     /// <summary>Deletes all slides of a video, and cancels the search for more.</summary>
-    public Task DeleteSlidesAsync(Guid videoId, CancellationToken ct = default) => RunAsync(new(Delete, $"/api/v1/videos/{videoId}/slides"), ct);
+    public Task DeleteSlidesAsync(Guid videoId, CancellationToken ct = default) =>
+        RunAsync(new(Delete, $"/api/v1/videos/{videoId}/slides"), ct);
 }

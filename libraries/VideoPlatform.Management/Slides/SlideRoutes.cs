@@ -117,7 +117,8 @@ internal static class SlideRoutes
         response.Headers.CacheControl = "private, no-store";
         return
             Guid.TryParseExact(slideId, "D", out var id)
-            && await call.Slides.FindPictureAsync(video.Id, video.ReplacementKey ?? "", video.Range, id, onlyApproved: false, ct) is { } jpeg
+            && await call.Slides.FindPictureAsync(video.Id, video.ReplacementKey ?? "", video.Range, id, onlyApproved: false, ct)
+                is { } jpeg
             ? Results.Bytes(jpeg, "image/jpeg")
             : Problems.UnknownSlide.ToResult();
     }
@@ -135,7 +136,9 @@ internal static class SlideRoutes
         {
             // The job is read first, so that a completed one comes with all its slides.
             var job =
-                await Searches.FindLatestAsync(Video.Id, ct) is { } id && await Jobs.FindAsync(id, ct) is { } found ? JobBody.Of(found) : null;
+                await Searches.FindLatestAsync(Video.Id, ct) is { } id && await Jobs.FindAsync(id, ct) is { } found
+                    ? JobBody.Of(found)
+                    : null;
             var slides = await Slides.ListAsync(Video.Id, ct);
             SlidesBody body = new(
                 job is null or { Status: "cancelled" } ? "none" : job.Status,

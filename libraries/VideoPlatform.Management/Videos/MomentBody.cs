@@ -1,6 +1,5 @@
 using Lifecycle.Contracts.Captions;
 using Lifecycle.Store.Descriptions;
-using Lifecycle.Store.Transcripts;
 
 namespace VideoPlatform.Management.Videos;
 
@@ -32,12 +31,12 @@ public sealed record MomentBody(double Start, string Language, string Text, stri
             moment => moment.VideoId,
             moment => new MomentBody(
                 moment.Start / 1000.0,
-                moment.Language == SpokenIndex.Slides ? byId[moment.VideoId].Fields.Language ?? LanguageTags.Unknown : moment.Language,
+                moment.IsOnSlide ? byId[moment.VideoId].Fields.Language ?? LanguageTags.Unknown : moment.Language,
                 Highlighting.Mark(moment.Text, search) ?? moment.Text,
                 $"{VideoAddresses.Of(byId[moment.VideoId], request, "").Playback.Watch}?t={moment.Start / 1000.0}"
             )
             {
-                OnSlide = moment.Language == SpokenIndex.Slides ? true : null,
+                OnSlide = moment.IsOnSlide ? true : null,
             }
         );
         return id => found.Contains(id) ? [.. found[id]] : null;

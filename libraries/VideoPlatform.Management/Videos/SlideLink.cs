@@ -11,7 +11,9 @@ public sealed record SlideLink(double Start, string Heading, string Picture)
     internal static IReadOnlyList<SlideLink>? AllOf(IEnumerable<ShownSlide> slides, Guid videoId, HttpRequest request, string query)
     {
         var folder = $"{VideoAddresses.OriginOf(request)}/stream/{videoId}/slides";
-        var links = slides.Where(each => each.IsApproved).Select(each => new SlideLink(each.Start, each.Slide.Heading, $"{folder}/{each.Id}{query}"));
+        var links = slides
+            .Where(each => each.IsApproved)
+            .Select(each => new SlideLink(each.Start, each.Slide.Heading, $"{folder}/{each.Id}{query}"));
         return links.ToList() is { Count: > 0 } some ? some : null;
     }
 }

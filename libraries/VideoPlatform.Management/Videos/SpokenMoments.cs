@@ -1,16 +1,20 @@
 using Lifecycle.Store.Descriptions;
+using Lifecycle.Store.Transcripts;
 
 namespace VideoPlatform.Management.Videos;
 
 /// <param name="Start">In milliseconds of the served version.</param>
-public sealed record SpokenMoment(Guid VideoId, string Language, int Start, string Text);
+public sealed record SpokenMoment(Guid VideoId, string Language, int Start, string Text)
+{
+    public bool IsOnSlide => Language is SpokenIndex.Slides or SpokenIndex.Headings;
+}
 
-/// <summary>Finds where in some videos the words of a search are spoken.</summary>
+/// <summary>Finds where in some videos the words of a search are spoken, or stand on a slide.</summary>
 public sealed class SpokenMoments(LifecycleDatabase database)
 {
     private const int MaxPerVideo = 3;
 
-    /// <returns>For each video its first cues among those that match best.</returns>
+    /// <returns>For each video its first cues among those that match best. Headings of slides are preferred.</returns>
     public async Task<IEnumerable<SpokenMoment>> FindAsync(Guid[] videoIds, SearchQuery search, CancellationToken ct)
     {
         if (videoIds.Length == 0 || search.Alternatives.Count == 0)
@@ -22,7 +26,8 @@ public sealed class SpokenMoments(LifecycleDatabase database)
             $"""
             select v.id, p.language, p.starts, p.texts from unnest($1) as v (id), lateral (
                 select language, starts, texts from spoken_passages where video_id = v.id and words @@ (select to_tsquery('simple', $2))
-                order by words @@ (select to_tsquery('simple', $3)) desc, ordinal, language limit {MaxPerVideo}) p
+                order by words @@ (select to_tsquery('simple', $3)) desc, language <> '{SpokenIndex.Headings}', ordinal, language
+                limit {MaxPerVideo}) p
             """,
             [videoIds, string.Join(" | ", search.Alternatives.SelectMany(terms => terms)), search.Text],
             row =>
@@ -37,9 +42,10 @@ public sealed class SpokenMoments(LifecycleDatabase database)
             .SelectMany(cues =>
                 cues.GroupBy(cue => ScoreOf(cue.Text, search))
                     .MaxBy(equal => equal.Key)!
+                    .OrderBy(cue => (cue.Language != SpokenIndex.Headings, cue.Start))
                     .DistinctBy(cue => cue.Start)
-                    .OrderBy(cue => cue.Start)
                     .Take(MaxPerVideo)
+                    .OrderBy(cue => cue.Start)
             );
     }
 

@@ -78,7 +78,11 @@ internal static class SlideText
             }
 
             // A logo or a sidebar at the same height is not part of the line. Its border is read as a bar.
-            if (key != string.Join(' ', row[1..5]) || text == "|" || word.Left - lines[^1][^1].Right > 2.5 * Math.Max(word.Height, lines[^1][^1].Height))
+            if (
+                key != string.Join(' ', row[1..5])
+                || text == "|"
+                || word.Left - lines[^1][^1].Right > 2.5 * Math.Max(word.Height, lines[^1][^1].Height)
+            )
             {
                 lines.Add([]);
             }

@@ -41,7 +41,10 @@ public sealed class Tesseract(FfmpegRunner sandbox, string program)
     /// <returns>See <see cref="SlideText.Of"/>.</returns>
     /// <exception cref="MediaFailureException">It failed, or reached a limit.</exception>
     internal async Task<string?> ReadAsync(string workDir, string image, Cells moving, string languages, CancellationToken ct) =>
-        SlideText.Of(await RunAsync([image, "-", "-l", languages, .. "--psm 11 --dpi 200 -c tessedit_create_tsv=1".Split(' ')], workDir, ct), moving);
+        SlideText.Of(
+            await RunAsync([image, "-", "-l", languages, .. "--psm 11 --dpi 200 -c tessedit_create_tsv=1".Split(' ')], workDir, ct),
+            moving
+        );
 
     private async Task<List<string>> RunAsync(string[] arguments, string workDir, CancellationToken ct)
     {

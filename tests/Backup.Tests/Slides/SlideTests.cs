@@ -49,6 +49,20 @@ public sealed class SlideTests(Studio studio) : IClassFixture<Studio>
     }
 
     [Fact]
+    public async Task A_heading_is_among_the_moments_however_often_its_word_came_before()
+    {
+        var video = await studio.ReadyAsync();
+        await studio.CallAsync(video, "PATCH", 200, new { visibility = "public" });
+        await RequestAsync(video);
+        var body = string.Concat(Enumerable.Repeat("\nXylem carries water", 20));
+        Slide[] slides = [.. Enumerable.Range(0, 6).Select(at => new Slide(at, at, at + 1, at < 5 ? $"Part {at}{body}" : "Xylem"))];
+        await Outcomes.CompleteSlidesAsync(await ClaimAsync(), null, [.. slides.Select(slide => new PicturedSlide(slide, [1]))], 12, 1, Ct);
+        await studio.CallAsync(video, "POST /slides/approve", 200, new { ids = await IdsAsync(video) });
+
+        Assert.Equal("0 [Xylem] carries water, 1 [Xylem] carries water, 5 [Xylem]", await MomentsAsync(video, "xylem"));
+    }
+
+    [Fact]
     public async Task A_private_video_s_pictures_need_its_token_and_no_other_video_opens_them()
     {
         var (video, ids) = await ApprovedAsync();
@@ -150,7 +164,10 @@ public sealed class SlideTests(Studio studio) : IClassFixture<Studio>
         await Outcomes.CompleteSlidesAsync(task, first, [new(_found[1] with { End = 9 }, [1]), new(_found[2], [2])], 12, 1, Ct);
 
         Assert.Equal("8", task.EarlierOutput);
-        Assert.Equal(_found[2].Text, await studio.Store.ScalarAsync<string>("select string_agg(text, '') from slides where video_id = $1", video));
+        Assert.Equal(
+            _found[2].Text,
+            await studio.Store.ScalarAsync<string>("select string_agg(text, '') from slides where video_id = $1", video)
+        );
     }
 
     [Fact]
@@ -215,9 +232,15 @@ public sealed class SlideTests(Studio studio) : IClassFixture<Studio>
     }
 
     private async Task<Guid[]> IdsAsync(Guid video) =>
-        [.. (await studio.CallAsync(video, "GET /slides", 200)).GetProperty("slides").EnumerateArray().Select(each => each.GetProperty("id").GetGuid())];
+        [
+            .. (await studio.CallAsync(video, "GET /slides", 200))
+                .GetProperty("slides")
+                .EnumerateArray()
+                .Select(each => each.GetProperty("id").GetGuid()),
+        ];
 
-    private Task<int> CountAsync(Guid video) => studio.Store.ScalarAsync<int>("select count(*)::int from slides where video_id = $1", video);
+    private Task<int> CountAsync(Guid video) =>
+        studio.Store.ScalarAsync<int>("select count(*)::int from slides where video_id = $1", video);
 
     private async Task<string> ShownAsync(Guid video) =>
         (await studio.Owner.GetFromJsonAsync<JsonElement>($"/api/v1/public/videos/{video}", Ct)).TryGetProperty("slides", out var slides)
@@ -228,7 +251,9 @@ public sealed class SlideTests(Studio studio) : IClassFixture<Studio>
     private async Task<string> MomentsAsync(Guid video, string words) =>
         string.Join(
                 ", ",
-                from found in (await studio.Owner.GetFromJsonAsync<JsonElement>($"/api/v1/public/videos?q={words}", Ct)).GetProperty("videos").EnumerateArray()
+                from found in (await studio.Owner.GetFromJsonAsync<JsonElement>($"/api/v1/public/videos?q={words}", Ct))
+                    .GetProperty("videos")
+                    .EnumerateArray()
                 where found.GetProperty("id").GetGuid() == video
                 from moment in found.GetProperty("moments").EnumerateArray()
                 where moment.GetProperty("on_slide").GetBoolean()

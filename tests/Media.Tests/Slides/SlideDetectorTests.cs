@@ -24,21 +24,12 @@ public sealed class SlideDetectorTests
 
     [Fact]
     public void A_camera_in_the_corner_starts_no_slide_even_if_the_speaker_sits_still_for_a_while() =>
-        Assert.Equal(
-            [0, 40, 80],
-            StartsOf(120, at => Paint(Slide(at / 40), 200, 108, 52, 32, Noise(at % 30 < 10 ? at / 30 * 30 : at)))
-        );
+        Assert.Equal([0, 40, 80], StartsOf(120, at => Paint(Slide(at / 40), 200, 108, 52, 32, Noise(at % 30 < 10 ? at / 30 * 30 : at))));
 
     [Fact]
-    public void A_film_within_a_slide_is_part_of_that_slide() =>
-        Assert.Equal(
-            [0, 20, 80],
-            StartsOf(100, at =>
-                at < 20 ? Slide(0)
+    public void A_film_within_a_slide_is_part_of_that_slide() => Assert.Equal([0, 20, 80], StartsOf(100, at => at < 20 ? Slide(0)
                 : at < 80 ? Paint(Slide(1, lines: 1), 60, 56, 140, 80, Noise(Math.Max(30, at)))
-                : Slide(2)
-            )
-        );
+                : Slide(2)));
 
     [Fact]
     public void A_slide_that_returns_after_a_film_on_the_whole_screen_is_the_same_slide() =>

@@ -68,14 +68,17 @@ public sealed class SlideTextTests
 
     /// <summary>Writes Tesseract's table for a page that is 1,000 pixels high.</summary>
     private static string? Read(params (int Top, int Height, int Confidence, string Text)[] lines) =>
-        SlideText.Of([
-            "1\t1\t0\t0\t0\t0\t0\t0\t1600\t1000\t-1\t",
-            .. lines.SelectMany(
-                (line, number) =>
-                    from word in line.Text.Split(' ')
-                    let left = 100 + (line.Text.IndexOf(word, StringComparison.Ordinal) * line.Height / 2)
-                    let width = word.Length * line.Height / 2
-                    select $"5\t1\t{number}\t1\t1\t1\t{left}\t{line.Top}\t{width}\t{line.Height}\t{line.Confidence}\t{word}"
-            ),
-        ], Cells.Where(cell => cell / Cells.Columns == 12)); // a film from 667 to 722
+        SlideText.Of(
+            [
+                "1\t1\t0\t0\t0\t0\t0\t0\t1600\t1000\t-1\t",
+                .. lines.SelectMany(
+                    (line, number) =>
+                        from word in line.Text.Split(' ')
+                        let left = 100 + (line.Text.IndexOf(word, StringComparison.Ordinal) * line.Height / 2)
+                        let width = word.Length * line.Height / 2
+                        select $"5\t1\t{number}\t1\t1\t1\t{left}\t{line.Top}\t{width}\t{line.Height}\t{line.Confidence}\t{word}"
+                ),
+            ],
+            Cells.Where(cell => cell / Cells.Columns == 12)
+        ); // a film from 667 to 722
 }

@@ -67,11 +67,11 @@ internal static class SlideCommands
             return;
         }
 
-        call.Print.Line($"Search for slides: {list.Status}. {list.Job?.Error?.Reason ?? (list.CanFind ? "" : "No worker has Tesseract.")}".Trim());
-        call.Print.Table(
-            list.Slides,
-            ["ID", "SECOND", "APPROVED", "HEADING"],
-            each => [each.Id, each.Start, each.Approved ? "yes" : "no", each.Heading]
+        call.Print.Line(
+            $"Search for slides: {list.Status}. {list.Job?.Error?.Reason ?? (list.CanFind ? "" : "No worker has Tesseract.")}".Trim()
+        );
+        call.Print.Table(list.Slides, ["ID", "SECOND", "APPROVED", "HEADING"], each =>
+            [each.Id, each.Start, each.Approved ? "yes" : "no", each.Heading]
         );
     }
 }
