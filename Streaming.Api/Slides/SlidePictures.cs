@@ -3,7 +3,7 @@ using Streaming.Api.Delivery;
 
 namespace Streaming.Api.Slides;
 
-/// <summary>Sends the pictures of approved slides. A replica keeps none, so a removed one lasts only as long as a cache may keep it.</summary>
+/// <summary>Sends the pictures of approved slides. A replica keeps none, so a removed one is served for only seconds.</summary>
 public sealed class SlidePictures(SlideStore store)
 {
     /// <param name="file">With <paramref name="range"/>, what the video serves. The caller has checked who may watch it.</param>

@@ -116,6 +116,7 @@ public sealed partial class GatewayTargets(GatewayFixture gateway) : IClassFixtu
                 (
                     "stream",
                     [_, "manifest" or "manifest.m3u8" or "segment" or "poster" or "storyboard.vtt" or "storyboard.jpg" or "conformance", ..]
+                        or [_, "slides", _]
                 ) => "STREAMING_API",
                 ("streams", _) => "LIVE_API",
                 ("", []) => "STORAGE_METADATA",

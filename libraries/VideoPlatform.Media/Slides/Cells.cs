@@ -32,7 +32,7 @@ internal sealed class Cells
 
     public Cells Without(Cells others) => Where(cell => this[cell] && !others[cell]);
 
-    /// <summary>Fills the rectangle around each group of neighbours, with a margin: only parts of a film or a camera's frame move.</summary>
+    /// <summary>Fills the rectangle around each group of neighbours, with a margin: only parts of a film move.</summary>
     /// <param name="maxCells">Larger rectangles are left out.</param>
     public Cells Boxed(int maxCells = Total)
     {
