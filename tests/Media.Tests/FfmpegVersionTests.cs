@@ -84,11 +84,11 @@ public sealed class FfmpegVersionTests
     public async Task Video_whose_frames_ffprobe_does_not_list_is_refused()
     {
         var source = await Sources.ClipAsync(
-            "short-vp8",
-            "webm",
+            "short-huffyuv",
+            "mkv",
             Sources.Picture("25", 0.4),
             Sources.Sine(0.4),
-            "-c:v libvpx -c:a libopus"
+            "-c:v ffvhuff -c:a libopus"
         );
         Assert.Equal(10, (await Pipeline.PlanAsync(source, Pipeline.Quick)).Video?.Frames);
 
