@@ -74,7 +74,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             await ContentSniffer.CheckAsync(source.Path, ct); // before ffprobe parses the index
             var indexing = Mp4Times.ReadAsync(mp4, prober, source, settings.MaxFrames, ct);
             var sampling = PictureSamples.ReadAsync(prober, source, mp4, ct);
-            var motion = SourceMotion.ReadAsync(ffmpeg, settings, source, ("mov", mp4.VideoStream, mp4.LastSeconds), mp4, workDir, ct);
+            var motion = MotionAsync();
             await Task.WhenAll(sampling, indexing, motion);
             if (
                 await sampling is not { HasErrors: false, IsInterlaced: false, ChangesOnlyAspect: false } samples
@@ -90,6 +90,11 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             Check(reading, isWhole: false);
             var plan = Assemble(source.Path, reading, settings);
             return reading.Header.ChangesSpeed ? null : plan with { Layout = mp4.LayoutOf(plan, index, probe.StartSeconds) };
+
+            async Task<SourceMotion?> MotionAsync() =>
+                await indexing is (var probed, { Gops: { } gops })
+                    ? await SourceMotion.ReadAsync(ffmpeg, settings, source, (probed, mp4.LastSeconds, gops), mp4, workDir, ct)
+                    : null;
         }
         catch (MediaFailureException)
         {
@@ -134,11 +139,10 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var cuts = normalized is null && widening.Count == 0 ? CutIndex.For(probe, settings) : null;
         seconds = normalized is null ? seconds : probe.DurationSeconds;
         var sampling = SampleAsync(prober, readPath, probe, seconds, ct);
-        var motion = probe.Video is { } stream
-            ? SourceMotion.ReadAsync(ffmpeg, settings, new(readPath), (probe.Demuxer, stream.Index, seconds), null, workDir, ct)
-            : Task.FromResult<SourceMotion?>(null);
+        var packets = PacketIndex.ReadAsync(prober, readPath, probe, cuts, settings.MaxFrames, ct);
+        var motion = MotionAsync();
         var track = normalized is null && probe.Video is { } video ? header.Tracks.GetValueOrDefault(video.Index) : null;
-        var indexing = PacketIndex.ReadAsync(prober, readPath, probe, sampling, cuts, track, settings.MaxFrames, ct);
+        var indexing = PacketIndex.FramesAsync(prober, readPath, probe, packets, sampling, track, settings.MaxFrames, ct);
         await Task.WhenAll(sampling, indexing, motion); // if several fail, the first one's reason is reported
         var (samples, index) = (await sampling, await indexing);
         if (normalized?.EndTicks is { } end && index.Frames?.End < end)
@@ -163,6 +167,9 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var copying = (plan with { Video = plan.Video! with { Segments = segments }, Chunks = [] }).WithDelay(cuts.DelayOf(plan.Video));
         var copied = await new StreamCopier(ffmpeg).CopyAsync(copying, index.Frames!, readPath, workDir, scratchDir, ct);
         return copied is null ? plan : copying with { Copied = copied };
+
+        async Task<SourceMotion?> MotionAsync() =>
+            await SourceMotion.ReadAsync(ffmpeg, settings, new(readPath), (probe, seconds, (await packets).Gops), null, workDir, ct);
     }
 
     private static async Task<PictureSamples?> SampleAsync(

@@ -20,6 +20,9 @@ internal sealed class GopIndex
     /// <summary>The latest presentation times so far, in increasing order.</summary>
     private readonly List<long> _newest = [];
 
+    /// <summary>For each of <see cref="Keys"/>, its bytes and those of the largest frame that is predicted from it.</summary>
+    private readonly List<(int Key, int Largest)> _sizes = [];
+
     private long _latest = long.MinValue;
     private bool _hasHidden;
     private (long Ticks, long Bytes)? _window;
@@ -48,6 +51,21 @@ internal sealed class GopIndex
     /// <summary>Returns the bit rate of the busiest six seconds, or that of a shorter video.</summary>
     public double PeakKbps(double durationSeconds) => _peakBytes * 8 / 1000.0 / Math.Min(PeakSeconds, durationSeconds);
 
+    /// <summary>Returns the mean bytes of a GOP's predicted frames, and those of its key frame.</summary>
+    /// <param name="seconds">A time in that GOP, from the first key frame.</param>
+    /// <returns><see langword="null"/> if it has too few frames. The largest does not count, because it can be a new slide.</returns>
+    public (double Predicted, int Key)? SizesAt(double seconds)
+    {
+        var gop = Keys.FindLastIndex(key => VideoPlan.SecondsOf(key.Ticks - Keys[0].Ticks) <= seconds);
+        if (gop < 0)
+        {
+            return null;
+        }
+        var (_, frames, bytes) = gop + 1 < Keys.Count ? Keys[gop + 1] : (0, Frames, Bytes);
+        var (others, (key, largest)) = (frames - Keys[gop].Frames - 2, _sizes[gop]);
+        return others > 0 ? ((double)(bytes - Keys[gop].Bytes - key - largest) / others, key) : null;
+    }
+
     public void Add(long ticks, int bytes, bool isKey, bool isShown)
     {
         if (!isShown)
@@ -60,11 +78,17 @@ internal sealed class GopIndex
         while (Keys.Count > 0 && ticks < Keys[^1].Ticks)
         {
             Keys.RemoveAt(Keys.Count - 1);
+            _sizes.RemoveAt(_sizes.Count - 1);
             HasOpenGops = true;
         }
         if (isKey && ticks > _latest && (Keys.Count == 0 || ticks - Keys[^1].Ticks >= SpacingTicks))
         {
             Keys.Add((ticks, Frames, Bytes));
+            _sizes.Add((bytes, 0));
+        }
+        else if (_sizes.Count > 0)
+        {
+            _sizes[^1] = (_sizes[^1].Key, Math.Max(_sizes[^1].Largest, bytes));
         }
         if (_window is not { } window || ticks - window.Ticks >= PeakSeconds * VideoPlan.Timescale)
         {

@@ -28,14 +28,11 @@ internal static class PacketIndex
         "rawvideo",
     ];
 
-    /// <param name="sampling">Finds out, meanwhile, whether any picture is interlaced: two packets can then be one picture.</param>
-    public static async Task<SourceIndex> ReadAsync(
+    public static async Task<Packets> ReadAsync(
         SourceProbe prober,
         string path,
         IMediaAnalysis probe,
-        Task<PictureSamples?> sampling,
         CutIndex? cuts,
-        TrackHeader? header,
         int maxFrames,
         CancellationToken ct
     )
@@ -85,8 +82,24 @@ internal static class PacketIndex
         {
             times.Complete();
         }
+        return new(streams, keyFrames, gops, alpha);
+    }
 
-        if (video is null)
+    /// <summary>Finds the frames' times: those of the packets if each is one frame, and otherwise by decoding.</summary>
+    /// <param name="sampling">Finds out, meanwhile, whether any picture is interlaced: two packets can then be one picture.</param>
+    public static async Task<SourceIndex> FramesAsync(
+        SourceProbe prober,
+        string path,
+        IMediaAnalysis probe,
+        Task<Packets> reading,
+        Task<PictureSamples?> sampling,
+        TrackHeader? header,
+        int maxFrames,
+        CancellationToken ct
+    )
+    {
+        var (streams, keyFrames, gops, alpha) = await reading;
+        if (probe.Video is not { } video)
         {
             return new SourceIndex(null, streams);
         }
@@ -156,6 +169,8 @@ internal static class PacketIndex
         return times.Count == 0 ? 0 : VideoPlan.SecondsOf(times.End) - probe.StartSeconds;
     }
 }
+
+internal sealed record Packets(Dictionary<int, StreamTimes> Streams, List<long> KeyFrames, GopIndex Gops, AlphaFrames Alpha);
 
 /// <summary>Which frames of a WebM file have alpha. Chromium declares it for every recording, and adds it as needed.</summary>
 internal enum AlphaFrames

@@ -114,7 +114,10 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
             prober.ReadAsync(
                 path,
                 demuxer,
-                $"-select_streams {stream} -read_intervals {intervals} -show_entries {Entries} -of compact=item_sep=,".Split(' '),
+                [
+                    .. "-skip_loop_filter all".Split(' '), // nobody looks at the pixels
+                    .. $"-select_streams {stream} -read_intervals {intervals} -show_entries {Entries} -of compact=item_sep=,".Split(' '),
+                ],
                 Add,
                 ct
             );

@@ -1,3 +1,4 @@
+using FFMpegCore;
 using VideoPlatform.Media.Ffmpeg;
 
 namespace VideoPlatform.Media.Planning;
@@ -28,6 +29,12 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
     /// <summary>If so much changes in the middle of the video, the other points are not read.</summary>
     private const double FilmPart = 0.5;
 
+    /// <summary>Predicted frames that take at most this part of their key frame's bytes prove that little moves.</summary>
+    private const double MaxQuietBytes = 0.02;
+
+    /// <summary>A part of the picture that moves takes about a quarter of its bytes in a key frame.</summary>
+    private const double PartPerBytes = 4;
+
     private static readonly SourceMotion _film = new(1, 1);
 
     /// <param name="index">Set if only a part of the source has been fetched.</param>
@@ -36,18 +43,22 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
         FfmpegRunner ffmpeg,
         MediaSettings settings,
         SourceFile source,
-        (string Demuxer, int Stream, double Seconds) video,
+        (IMediaAnalysis Probe, double Seconds, GopIndex Gops) video,
         Mp4Index? index,
         string workDir,
         CancellationToken ct
     )
     {
         var (start, end) = (settings.Range.Start, Math.Min(settings.Range.End ?? video.Seconds, video.Seconds));
-        if (!settings.FollowsContent || end - start < MinSegments * settings.SegmentSeconds)
+        if (!settings.FollowsContent || video.Probe.Video is not { } stream || end - start < MinSegments * settings.SegmentSeconds)
         {
             return null;
         }
         var points = PointsBetween(start, end);
+        if (Of(points.Select(point => PartByBytes(video.Gops, point, stream))) is { BusyPart: <= MaxQuietBytes * PartPerBytes } quiet)
+        {
+            return quiet;
+        }
         try
         {
             var middle = (await PartsAsync([Points / 2]))[0];
@@ -57,8 +68,7 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
             }
             // Starting ffmpeg costs as much as a point, and more decoders in one process would exceed its memory for 8K.
             var others = await Task.WhenAll(Enumerable.Range(0, Points).Except([Points / 2]).Chunk(2).Select(PartsAsync));
-            double[] parts = [.. others.SelectMany(pair => pair).Append(middle).Order()];
-            return new(parts[Points / 2], parts[^2]);
+            return Of(others.SelectMany(pair => pair).Append(middle));
         }
         catch (MediaFailureException failure) when (failure.Failure.Category is not (FailureCategory.Storage or FailureCategory.Timeout))
         {
@@ -72,8 +82,8 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
             [
                 .. FfmpegArguments.Quiet,
                 .. "-copyts -filter_threads 1".Split(' '),
-                .. chosen.SelectMany(point => Input(source.Path, video.Demuxer, points[point])),
-                .. chosen.SelectMany((point, input) => Output(input, video.Stream, NameOf(point))),
+                .. chosen.SelectMany(point => Input(source.Path, video.Probe.Demuxer, points[point])),
+                .. chosen.SelectMany((point, input) => Output(input, stream.Index, NameOf(point))),
             ];
             await ffmpeg.RunAsync(FfmpegCommand.Of(settings, arguments, workDir, source.Path), ct);
             return await Task.WhenAll(
@@ -84,6 +94,19 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
 
     public static double[] PointsBetween(double start, double end) =>
         [.. Enumerable.Range(0, Points).Select(point => start + ((point + 0.5) / Points * (end - start)))];
+
+    private static SourceMotion Of(IEnumerable<double> parts)
+    {
+        double[] ordered = [.. parts.Order()];
+        return new(ordered[Points / 2], ordered[^2]);
+    }
+
+    /// <summary>Spares the decoder, which would delay the first frame. Many bytes prove nothing: they can be padding or noise.</summary>
+    private static double PartByBytes(GopIndex gops, double seconds, VideoStream stream)
+    {
+        var unchangedBytes = 20 + (stream.Size.Width / 200.0 * stream.Size.Height / 200); // as x264 writes them
+        return gops.SizesAt(seconds) is (var predicted, > 0 and var key) ? PartPerBytes * Math.Max(0, predicted - unchangedBytes) / key : 1;
+    }
 
     /// <summary>Compares the second frame with the last. A key frame differs from those after it even if nothing moves.</summary>
     private static double ChangedPart(byte[] frames)

@@ -129,6 +129,25 @@ public sealed class StillFrameTests
     }
 
     [Theory]
+    [InlineData("", true)]
+    [InlineData("[slide];testsrc2=s=128x72:r=15[camera];[slide][camera]overlay", false)]
+    public async Task Small_packets_show_a_lecture_without_decoding(string camera, bool isStill)
+    {
+        var picture = $"testsrc2=s=1280x720:r=15,trim=end_frame=1,noise=alls=20,loop=-1:1{camera}";
+        var source = await Clips.MakeAsync("mp4", "-t 8 -c:v libx264 -preset veryfast -g 20 -pix_fmt yuv420p", picture);
+        var programs = new FfmpegPrograms(await Sources.WrapAsync("ffmpeg", "case \"$*\" in *motion-*) exit 1;; esac"), "ffprobe");
+        using FfmpegRunner ffmpeg = new(TimeProvider.System, programs, NullLogger<FfmpegRunner>.Instance);
+        var settings = new MediaSettings { SegmentSeconds = 2 }.ForStreaming() with { CopiesVideo = false };
+
+        var plan = await new MediaPlanner(ffmpeg).PlanAsync(new(source), Sources.NewFolder("plan"), settings, null, Ct);
+
+        Assert.Equal(
+            (isStill, "720p 360p"),
+            (plan.Video!.RepeatsStills, string.Join(' ', plan.Video.Renditions.Select(each => each.Name)))
+        );
+    }
+
+    [Theory]
     [InlineData("-deadline realtime", false)]
     [InlineData("-auto-alt-ref 1 -lag-in-frames 16 -pass 2", true)]
     public async Task VP8_is_decoded_to_count_its_frames_only_if_it_hides_some(string options, bool hides)
