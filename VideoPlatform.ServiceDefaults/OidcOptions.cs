@@ -43,6 +43,9 @@ public sealed class OidcOptions : IValidatableObject
     /// <summary>Takes the provider's addresses as verified. Safe only if its users cannot choose theirs.</summary>
     public bool TrustEmails { get; set; }
 
+    /// <summary>Leaves the second factor to the provider: its sign-in needs no code here, and none has to be set up.</summary>
+    public bool TrustSecondFactor { get; set; }
+
     public bool IsEnabled => Authority.Length > 0;
 
     public bool RequiresHttps => !(Uri.TryCreate(Authority, UriKind.Absolute, out var url) && url is { Scheme: "http", IsLoopback: true });

@@ -4,6 +4,7 @@ namespace VideoPlatform.ServiceDefaults;
 /// <param name="Detail">What to fix, or else the title: clients of the V-Stack API read only this.</param>
 /// <param name="State">The resource's state, if it is the reason.</param>
 /// <param name="Allowed">The actions that the state allows, if it is the reason.</param>
+/// <param name="Challenge">Continues a login that needs a second factor.</param>
 public sealed record ProblemBody(
     string Type,
     string Title,
@@ -11,7 +12,8 @@ public sealed record ProblemBody(
     string? Detail,
     string? Instance,
     string? State = null,
-    IReadOnlyList<string>? Allowed = null
+    IReadOnlyList<string>? Allowed = null,
+    string? Challenge = null
 );
 
 /// <summary>Answers with a <see cref="Problem"/>, in the error format of the service; never cached.</summary>
@@ -20,7 +22,8 @@ public sealed class ProblemResult(
     string? detail = null,
     int? retryAfterSeconds = null,
     string? state = null,
-    IReadOnlyList<string>? allowed = null
+    IReadOnlyList<string>? allowed = null,
+    string? challenge = null
 ) : IResult, IStatusCodeHttpResult
 {
     public int? StatusCode => problem.Status;
@@ -39,7 +42,8 @@ public sealed class ProblemResult(
                     detail ?? problem.Title,
                     httpContext.Request.Path,
                     state,
-                    allowed
+                    allowed,
+                    challenge
                 ),
                 ErrorJson.Default.ProblemBody,
                 "application/problem+json"

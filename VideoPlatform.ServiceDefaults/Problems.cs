@@ -67,6 +67,10 @@ public static class Problems
         "Authentication is required: send Authorization: Bearer TOKEN or X-API-Key."
     );
     public static readonly Problem WrongLogin = new("wrong-login", 401, "Email or password is wrong.");
+    public static readonly Problem CodeRequired = new("code-required", 401, "Enter the code from your authenticator app.");
+    public static readonly Problem WrongCode = new("wrong-code", 401, "The code is wrong or was already used.");
+    public static readonly Problem SecondFactorRequired = new("second-factor-required", 403, "This account must have a second factor.");
+    public static readonly Problem ChallengeExpired = new("challenge-expired", 400, "This step has expired. Start again.");
     public static readonly Problem SharePassword = new("share-password", 401, "The link's password is missing or wrong.");
     public static readonly Problem LtiSessionEnded = new(
         "lti-session-ended",

@@ -2,6 +2,7 @@ using System.Net;
 using Microsoft.AspNetCore.Mvc;
 using VideoPlatform.Web.Api;
 using VideoPlatform.Web.Sessions;
+using static VideoPlatform.Web.Components.Marked;
 
 namespace VideoPlatform.Web.Actions;
 
@@ -19,14 +20,13 @@ internal static class AccountActions
                     "/api/v1/auth/password",
                     new { old_password = oldPassword, new_password = newPassword }
                 );
-                // Other logins end with the old password.
-                var login = await api.SendAsync<LoginAnswer>(
-                    HttpMethod.Post,
-                    "/api/v1/auth/login",
-                    new { email = context.Account()!.Email, password = newPassword }
+                // All logins end with the old password.
+                return await context.SignInAsync(
+                    SessionActions.Login,
+                    new { email = context.Account()!.Email, password = newPassword },
+                    next: null,
+                    Text("The password has changed. Other sessions were signed out.")
                 );
-                SessionCookie.Write(context, login.Token);
-                return context.Done("The password has changed. Other sessions were signed out.");
             }
         );
         own.MapPost("/account/email", async (HttpContext context, PlatformApi api, [FromForm] string email, [FromForm] string password) =>

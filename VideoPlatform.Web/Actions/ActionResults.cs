@@ -22,6 +22,10 @@ internal static class ActionResults
     public static IResult Done(this HttpContext context, string message, string? to = null) =>
         Answer(context, context.Say(message), to, false, StatusCodes.Status200OK);
 
+    /// <summary>Opens the page with the next step, without a message.</summary>
+    public static IResult Continue(this HttpContext context, string to) =>
+        IsScript(context) ? Results.Json(new { message = "", to }, JsonSerializerOptions.Web) : context.Redirect(to);
+
     /// <summary>Shows a failure at its form.</summary>
     public static IResult Fail(this HttpContext context, string message) =>
         Answer(context, context.Say(message), null, true, StatusCodes.Status409Conflict);

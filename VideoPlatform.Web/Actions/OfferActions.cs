@@ -43,17 +43,16 @@ internal static class OfferActions
                     password,
                     name,
                 };
-                return context.SignIn(await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/offer/join", request), page);
+                return await context.SignInAsync("/api/v1/auth/offer/join", request, page);
             }
         );
         web.MapPost(
             "/offers/sign-in",
-            async (HttpContext context, PlatformApi api, [FromForm] string token, [FromForm] string username, [FromForm] string password) =>
+            (HttpContext context, [FromForm] string token, [FromForm] string username, [FromForm] string password) =>
             {
-                var login = await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/login", new { email = username, password });
-
                 // A browser loads the page again only if more than the fragment differs.
-                return context.SignIn(login, $"/web/accept?visit={Guid.NewGuid():N}#{Uri.EscapeDataString(token)}");
+                var next = $"/web/accept?visit={Guid.NewGuid():N}#{Uri.EscapeDataString(token)}";
+                return context.SignInAsync(SessionActions.Login, new { email = username, password }, next);
             }
         );
     }

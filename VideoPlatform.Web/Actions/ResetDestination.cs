@@ -33,10 +33,5 @@ internal static class ResetDestination
         );
     }
 
-    /// <summary>Returns the page, if any, and forgets it.</summary>
-    public static string? Take(HttpContext context)
-    {
-        Keep(context, null);
-        return context.Request.Cookies[Name];
-    }
+    public static string? Read(HttpContext context) => context.Request.Cookies[Name];
 }

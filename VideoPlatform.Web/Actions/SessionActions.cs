@@ -2,20 +2,22 @@ using System.Net;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.IdentityModel.JsonWebTokens;
 using VideoPlatform.Web.Api;
+using VideoPlatform.Web.Sessions;
+using static VideoPlatform.Web.Components.Marked;
 
 namespace VideoPlatform.Web.Actions;
 
 /// <summary>The forms that begin and end a session.</summary>
 internal static class SessionActions
 {
+    public const string Login = "/api/v1/auth/login";
+
     private static readonly JsonWebTokenHandler _tokens = new();
 
     public static void MapSessionActions(this RouteGroupBuilder web)
     {
-        web.MapPost(
-            "/sign-in",
-            async (HttpContext context, PlatformApi api, [FromForm] string email, [FromForm] string password, [FromForm] string? next) =>
-                context.SignIn(await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/login", new { email, password }), next)
+        web.MapPost("/sign-in", (HttpContext context, [FromForm] string email, [FromForm] string password, [FromForm] string? next) =>
+            context.SignInAsync(Login, new { email, password }, next)
         );
         web.MapPost(
             "/sign-up",
@@ -27,9 +29,7 @@ internal static class SessionActions
                     return context.Done("Check your mail", "/sign-up?sent=1");
                 }
 
-                var login = await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/login", new { email, password });
-                SessionCookie.Write(context, login.Token);
-                return context.Done("Welcome.", ActionResults.LocalOr(next, "/upload"));
+                return await context.SignInAsync(Login, new { email, password }, ActionResults.LocalOr(next, "/upload"), Text("Welcome."));
             }
         );
         web.MapPost("/sign-out", async (HttpContext context, PlatformApi api, [FromForm] string? all) =>
@@ -46,19 +46,25 @@ internal static class SessionActions
             { }
 
             SessionCookie.Delete(context);
+            CodeStep.Forget(context);
             PageLanguage.Remember(context, null); // the account keeps it, and people share computers
             return context.Done("Signed out.", "/");
         });
         MapLinks(web.MapGroup("/links"));
         web.MapSingleSignOn();
+        web.MapSecondFactorActions();
     }
 
     /// <summary>Begins the session. A viewer has no library, and starts on the front page.</summary>
-    public static IResult SignIn(this HttpContext context, LoginAnswer login, string? next = null)
+    /// <param name="message">With it, <paramref name="next"/> is a page of this site, or null for the one with the form.</param>
+    public static IResult SignIn(this HttpContext context, LoginAnswer login, string? next, string? message = null)
     {
+        CodeStep.Forget(context);
         SessionCookie.Write(context, login.Token);
         var isViewer = _tokens.CanReadToken(login.Token) && new JsonWebToken(login.Token).GetPayloadValue<string>("role") == "Viewer";
-        return context.Done("Signed in.", ActionResults.LocalOr(next, isViewer ? "/" : "/library"));
+        return message is null
+            ? context.Done("Signed in.", ActionResults.LocalOr(next, isViewer ? "/" : "/library"))
+            : context.Done(message, next);
     }
 
     private static void MapLinks(RouteGroupBuilder links)
@@ -75,15 +81,21 @@ internal static class SessionActions
         links.MapPost("/check", async (PlatformApi api, [FromForm] string token) =>
             Results.Json(await api.SendAsync<CheckedLink>(HttpMethod.Post, "/api/v1/auth/link", new { token }))
         );
-        links.MapPost("/join", async (HttpContext context, PlatformApi api, [FromForm] string token, [FromForm] string password) =>
-            context.SignIn(await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/join", new { token, password }))
+        links.MapPost("/join", (HttpContext context, [FromForm] string token, [FromForm] string password) =>
+            context.SignInAsync("/api/v1/auth/join", new { token, password }, next: null)
         );
-        links.MapPost("/reset", async (HttpContext context, PlatformApi api, [FromForm] string token, [FromForm] string password) =>
-            context.SignIn(
-                await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/password-reset/confirm", new { token, password }),
-                ResetDestination.Take(context)
-            )
-        );
+        links.MapPost("/reset", async (HttpContext context, [FromForm] string token, [FromForm] string password, [FromForm] string? code) =>
+        {
+            var proof = new
+            {
+                token,
+                password,
+                code,
+            };
+            var answer = await context.SignInAsync("/api/v1/auth/password-reset/confirm", proof, ResetDestination.Read(context));
+            ResetDestination.Keep(context, null);
+            return answer;
+        });
         links.MapPost("/verify", async (HttpContext context, PlatformApi api, [FromForm] string token) =>
         {
             using var confirmed = await api.SendAsync(HttpMethod.Post, "/api/v1/auth/email/confirm", new { token });

@@ -150,10 +150,7 @@ internal static partial class SingleSignOn
                 return context.Done("Single sign-on is connected.", "/account");
             }
 
-            return context.SignIn(
-                await api.SendAsync<LoginAnswer>(HttpMethod.Post, "/api/v1/auth/sso", proof),
-                next == Start ? null : next
-            );
+            return await context.SignInAsync("/api/v1/auth/sso", proof, next == Start ? null : next);
         }
         catch (VideoPlatformException refusal)
         {

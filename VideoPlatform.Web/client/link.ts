@@ -17,7 +17,7 @@ async function check(token: string) {
   show('[data-link-checking]', true);
   try {
     const action = document.querySelector<HTMLElement>('[data-link]')?.dataset.link || '/web/links/check';
-    const { email, message, closed, takesName } = await post(action, new FormData(all('form')[0] as HTMLFormElement));
+    const { email, message, closed, takesName, needsCode } = await post(action, new FormData(all('form')[0] as HTMLFormElement));
     fill('username', email);
     show('[data-link-code]', false);
     show(':is(form, [data-link-sign-in], [data-link-email])', true);
@@ -25,6 +25,7 @@ async function check(token: string) {
     show('[data-link-join]', !closed);
     show('[data-link-closed]', closed);
     show('[data-link-name]', takesName);
+    show('[data-link-factor]', needsCode);
     if (closed) all('[data-link-sign-in]')[0]?.setAttribute('open', '');
     all(`form:not([hidden]) ${takesName && !closed ? '[name=name]' : '[type=password]'}`)[0]?.focus();
   } catch (failure) {

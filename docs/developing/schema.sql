@@ -1309,6 +1309,7 @@ create table lti_sessions (
     expires_at timestamp with time zone not null,
     suggests_grade boolean not null default false,
     is_guest boolean not null default false,
+    has_code boolean not null default false,
     PRIMARY KEY (hash)
 );
 CREATE INDEX lti_sessions_expiry ON lti_sessions USING btree (expires_at);
@@ -1519,6 +1520,28 @@ create table retention_warnings (
 );
 CREATE INDEX retention_warnings_mail ON retention_warnings USING btree (mail_due) WHERE mail_due IS NOT NULL;
 CREATE INDEX retention_warnings_owner ON retention_warnings USING btree (owner_id);
+
+create table second_factor_mails (
+    id uuid not null,
+    user_id uuid not null,
+    email text not null,
+    change text not null,
+    mail_due timestamp with time zone not null default now(),
+    mail_attempts integer not null default 0,
+    created_at timestamp with time zone not null default now(),
+    PRIMARY KEY (id)
+);
+CREATE INDEX second_factor_mails_user ON second_factor_mails USING btree (user_id);
+
+create table second_factors (
+    user_id uuid not null,
+    id uuid not null,
+    secret bytea not null,
+    last_step bigint not null,
+    recovery_hashes bytea[] not null,
+    created_at timestamp with time zone not null default now(),
+    PRIMARY KEY (user_id)
+);
 
 create table share_links (
     id uuid not null,
@@ -2387,6 +2410,8 @@ alter table restorable_videos add FOREIGN KEY (video_id) REFERENCES videos(id) O
 alter table restream_targets add FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE;
 alter table restream_targets add FOREIGN KEY (stream_id) REFERENCES streams(id) ON DELETE CASCADE;
 alter table retention_warnings add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
+alter table second_factor_mails add FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+alter table second_factors add FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
 alter table share_links add FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE;
 alter table share_links add FOREIGN KEY (id) REFERENCES signing_keys(id) ON DELETE CASCADE;
 alter table share_links add FOREIGN KEY (playlist_id) REFERENCES playlists(id) ON DELETE CASCADE;

@@ -16,6 +16,13 @@ public enum RegistrationMode
     Page,
 }
 
+public enum SecondFactorRule
+{
+    None,
+    Admins,
+    Everyone,
+}
+
 public sealed class AccountOptions : IValidatableObject
 {
     public const string Section = "Accounts";
@@ -58,6 +65,10 @@ public sealed class AccountOptions : IValidatableObject
 
     /// <summary>False leaves only single sign-on.</summary>
     public bool PasswordLogin { get; set; } = true;
+
+    /// <summary>Who must set up a second factor at their next sign-in.</summary>
+    [EnumDataType(typeof(SecondFactorRule), ErrorMessage = "Accounts:RequireSecondFactor must be none, admins or everyone.")]
+    public SecondFactorRule RequireSecondFactor { get; set; }
 
     /// <summary>The start of links. Never taken from a request, whose sender chooses its Host header.</summary>
     [RegularExpression(@"https?://[^\s/?#@]+/?", ErrorMessage = "Accounts:PublicUrl must be like https://video.example.com.")]

@@ -50,6 +50,11 @@ public abstract class SecretCipher(byte[][] keys)
 
     private static string? Decrypt(byte[] key, Guid id, ReadOnlySpan<byte> stored)
     {
+        if (stored.Length < NonceBytes + TagBytes)
+        {
+            return null;
+        }
+
         var text = new byte[stored.Length - NonceBytes - TagBytes];
         using AesGcm aes = new(key, TagBytes);
         try

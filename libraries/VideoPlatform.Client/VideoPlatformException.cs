@@ -17,6 +17,9 @@ public sealed class VideoPlatformException(HttpStatusCode status, string message
 
     public TimeSpan? RetryAfter { get; init; }
 
+    /// <summary>Continues a login that was refused with the <see cref="Code"/> code-required or second-factor-required.</summary>
+    public string? Challenge { get; init; }
+
     internal static VideoPlatformException Failed(string reason) =>
         new(HttpStatusCode.UnprocessableContent, reason) { Code = ProcessingFailed };
 
@@ -38,9 +41,10 @@ public sealed class VideoPlatformException(HttpStatusCode status, string message
         return new(response.StatusCode, message ?? $"The platform answered {(int)response.StatusCode}.")
         {
             Code = body?.Type?.Split(TypePrefix) is ["", var code] ? code : null,
+            Challenge = body?.Challenge,
             RetryAfter = response.Headers.RetryAfter?.Delta ?? response.Headers.RetryAfter?.Date - (response.Headers.Date ?? now),
         };
     }
 
-    private sealed record Refusal(string? Type, string? Title, string? Detail, string? Message, string[]? Issues);
+    private sealed record Refusal(string? Type, string? Title, string? Detail, string? Message, string[]? Issues, string? Challenge);
 }

@@ -2,6 +2,7 @@ using Lifecycle.Store.Edge;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Playback;
 using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Accounts.SecondFactors;
 using VideoPlatform.Management.Analytics;
 using VideoPlatform.Management.Archiving;
 using VideoPlatform.Management.AudioDescriptions;
@@ -54,6 +55,7 @@ public static class ManagementApi
         services.AddSingleton<SharedVideos>().AddChapters().AddAuthors().AddLanguages().AddPlaylists().AddShareLinks().AddGrants();
         services.AddBodies(AccountJson.Default, VideoJson.Default, PlaybackBodyJson.Default, JobBodyJson.Default, WebhookBodyJson.Default);
         return services
+            .AddBodies(TotpJson.Default)
             .AddAccounts()
             .AddSso()
             .AddLimits()

@@ -28,6 +28,7 @@ export async function call<T>(method: string, path: string, body: object = {}): 
   if (!response) throw new Refusal(t('The server is not reachable. Nothing was lost; try again.'));
   const answer = await response.json().catch(() => ({}));
   if (response.ok) return answer;
+  if (answer.type?.endsWith(':wrong-code')) throw new Refusal(t('The code is wrong or was already used.'));
   if (response.status === 401) throw new Refusal(expired(), '', 401);
   throw new Refusal(
     t('That did not work. Try again, or show this to your administrator:'),

@@ -76,6 +76,11 @@ async function connect(code: unknown): Promise<void> {
   await showAgain('[name=q]');
 }
 
+async function sendCode(code: unknown): Promise<void> {
+  await call('POST', 'lti/session/code', { code });
+  await showAgain('[name=q]');
+}
+
 async function register(form: HTMLFormElement): Promise<void> {
   await call('POST', 'auth/lti/register', Object.fromEntries(new URLSearchParams(location.search)));
   form.remove();
@@ -89,6 +94,7 @@ const actions: Record<string, (form: HTMLFormElement, data: FormData) => Promise
   end: form => decide('DELETE', form.dataset.use),
   import: (form, data) => allowCourse(form.dataset.course, data.get('uses')),
   connect: (_, data) => connect(data.get('code')),
+  code: (_, data) => sendCode(data.get('code')),
   search: () => showAgain('[name=q]'),
   upload,
   register,

@@ -9,7 +9,7 @@ public static class AccountStoreServices
         services.AddLifecycleDatabase().AddStore<UserStore>().AddStore<ApiKeyStore>().AddStore<LoginStore>();
 }
 
-public sealed record SignInMethods(bool HasPassword, bool HasIdentity);
+public sealed record SignInMethods(bool HasPassword, bool HasIdentity, bool HasTotp);
 
 /// <summary>Stores the accounts. All spellings of an email address name one account (ADR 78).</summary>
 public sealed class UserStore(LifecycleDatabase database)
@@ -54,9 +54,13 @@ public sealed class UserStore(LifecycleDatabase database)
 
     public Task<SignInMethods?> FindMethodsAsync(Guid id, CancellationToken ct) =>
         database.Source.FirstAsync(
-            "select password_hash <> '', exists (select from identities where user_id = $1) from users where id = $1",
+            """
+            select password_hash <> '', exists (select from identities where user_id = $1),
+                exists (select from second_factors where user_id = $1)
+            from users where id = $1
+            """,
             [id],
-            row => new SignInMethods(row.GetBoolean(0), row.GetBoolean(1)),
+            row => new SignInMethods(row.GetBoolean(0), row.GetBoolean(1), row.GetBoolean(2)),
             ct
         );
 

@@ -20,6 +20,9 @@ public sealed record Account(
     /// <summary>Whether it only holds the content that a person has left to the admins.</summary>
     public bool HasLeft { get; init; }
 
+    /// <summary>Whether it has a second factor.</summary>
+    public bool HasTotp { get; init; }
+
     [JsonIgnore]
     public bool IsViewer => Role == "viewer";
 
@@ -35,9 +38,23 @@ public sealed record InvitationList(IReadOnlyList<InvitationInfo> Invitations, s
 
 public sealed record CreatedLink(string Url);
 
-public sealed record CheckedLink(string Email);
+public sealed record CheckedLink(string Email)
+{
+    public bool NeedsCode { get; init; }
+}
 
-public sealed record LoginAnswer(string Token);
+public sealed record LoginAnswer(string Token)
+{
+    /// <summary>Only if this login has set up a second factor.</summary>
+    public IReadOnlyList<string>? RecoveryCodes { get; init; }
+}
+
+public sealed record TotpInfo(bool Enabled, bool Required, int RecoveryCodesLeft);
+
+/// <param name="Uri">For a QR code.</param>
+public sealed record TotpSetup(string Secret, string Uri, string Challenge);
+
+public sealed record RecoveryCodeList(IReadOnlyList<string> RecoveryCodes);
 
 public sealed record LoginInfo(Guid Id, string Client, bool Current, DateTimeOffset CreatedAt, DateTimeOffset ExpiresAt);
 

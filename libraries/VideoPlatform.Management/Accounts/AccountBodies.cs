@@ -4,11 +4,23 @@ namespace VideoPlatform.Management.Accounts;
 
 public sealed record AccountRequest([property: Field(FieldSyntax.Trimmed)] string? Email, string? Password);
 
+/// <param name="Code">From the authenticator app, or a recovery code. Ignored if the account has no second factor.</param>
+public sealed record LoginRequest([property: Field(FieldSyntax.Trimmed)] string? Email, string? Password, string? Code = null);
+
 public sealed record RegisteredBody(Guid Id, string Email, string ApiKey);
 
 /// <param name="Quota">Videos allowed per day; 0 means no quota.</param>
 /// <param name="UsedQuota">Videos used today.</param>
-public sealed record LoginBody(string Token, Guid UserId, string Email, string ApiKey, int Quota, long UsedQuota);
+/// <param name="RecoveryCodes">Present if this login has set up a second factor.</param>
+public sealed record LoginBody(
+    string Token,
+    Guid UserId,
+    string Email,
+    string ApiKey,
+    int Quota,
+    long UsedQuota,
+    IReadOnlyList<string>? RecoveryCodes = null
+);
 
 public sealed record PasswordRequest(string? OldPassword, string? NewPassword);
 
@@ -41,6 +53,8 @@ public sealed record SignInOptionsBody(
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
 )]
 [JsonSerializable(typeof(AccountRequest))]
+[JsonSerializable(typeof(LoginRequest))]
+[JsonSerializable(typeof(LinkResetRequest))]
 [JsonSerializable(typeof(TestMailRequest))]
 [JsonSerializable(typeof(TestMailBody))]
 [JsonSerializable(typeof(RegisteredBody))]

@@ -2,6 +2,7 @@ using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Limiting;
 using Microsoft.AspNetCore.Identity;
+using VideoPlatform.Management.Accounts.SecondFactors;
 using VideoPlatform.Management.Limiting;
 using VideoPlatform.Management.Mail;
 
@@ -38,9 +39,11 @@ internal static class AccountRoutes
         auth.MapPost("/login", LoginAsync)
             .AllowAnonymous()
             .Describe("login", "Log in")
-            .Takes<AccountRequest>(CredentialsExample)
+            .Note("If a second factor is missing, the problem has a `challenge` for `loginWithCode` or `enrollTotp`.")
+            .Takes<LoginRequest>(CredentialsExample)
             .Returns<LoginBody>(200, "A token, valid for a day by default.", LoginIssuer.LoginExample)
-            .Fails(Problems.WrongLogin, Problems.AccountSuspended, Problems.MethodDisabled);
+            .Fails(Problems.WrongLogin, Problems.AccountSuspended, Problems.MethodDisabled)
+            .Fails(Problems.CodeRequired, Problems.WrongCode, Problems.SecondFactorRequired);
         auth.MapGet("/me", (Caller caller, UserStore users, Quotas quotas, CancellationToken ct) =>
                 UserRoutes.ShowAsync(caller.UserId, users, quotas, ct)
             )
@@ -83,6 +86,7 @@ internal static class AccountRoutes
             .Returns(204, "Its token is no longer valid.");
 
         auth.MapLinks();
+        auth.MapTotp();
         mapSso(auth);
         routes.MapInvitations();
         routes.MapApiKeys();
@@ -162,7 +166,7 @@ internal static class AccountRoutes
 
     /// <summary>Answers a wrong password and an unknown address identically and in the same time.</summary>
     private static async Task<IResult> LoginAsync(
-        AccountRequest request,
+        LoginRequest request,
         HttpContext http,
         UserStore users,
         PasswordCheck check,
@@ -189,7 +193,7 @@ internal static class AccountRoutes
         }
 
         var (user, refusal) = await check.FindAsync(email, await users.FindAllAsync(email, ct), password, http.Response, ct);
-        return refusal ?? await issuer.BeginAsync(user!, http.Request, ct);
+        return refusal ?? await issuer.BeginAsync(user!, SignInWay.Password, request.Code, http.Request, ct);
     }
 
     /// <summary>Ends every login, including this one, and invalidates the default key. Other keys stay valid.</summary>

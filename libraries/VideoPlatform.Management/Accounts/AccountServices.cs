@@ -1,5 +1,6 @@
 using Lifecycle.Store.Live;
 using Microsoft.AspNetCore.Identity;
+using VideoPlatform.Management.Accounts.SecondFactors;
 using VideoPlatform.Management.Limiting;
 
 namespace VideoPlatform.Management.Accounts;
@@ -8,7 +9,7 @@ internal static class AccountServices
 {
     public static IServiceCollection AddAccounts(this IServiceCollection services)
     {
-        services.AddSingleton<UserRights>().AddSingleton<LoginIssuer>();
+        services.AddSingleton<UserRights>().AddSingleton<LoginIssuer>().AddSecondFactors();
         services.AddMail().AddSingleton<LinkStore>().AddSingleton<LinkRedemption>().AddSingleton<MailedLinks>();
         services.AddPeriodicService<LinkStore>("cleanup of links", TimeSpan.FromMinutes(10), (links, ct) => links.DeleteExpiredAsync(ct));
         services.AddStreamStore().AddSingleton<BarredStreams>();

@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Addresses;
 using Microsoft.AspNetCore.Identity;
+using VideoPlatform.Management.Accounts.SecondFactors;
 using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Accounts;
@@ -12,8 +13,13 @@ public sealed record LinkRequest([property: Field(FieldSyntax.Trimmed)] string? 
 /// <param name="Token">What follows <c>#</c> in the link.</param>
 public sealed record LinkPasswordRequest([property: Field(FieldSyntax.Trimmed)] string? Token, string? Password);
 
+/// <param name="Token">What follows <c>#</c> in the link.</param>
+/// <param name="Code">Needed if the account has a second factor: from its app, or a recovery code.</param>
+public sealed record LinkResetRequest([property: Field(FieldSyntax.Trimmed)] string? Token, string? Password, string? Code = null);
+
 /// <param name="Kind"><c>invitation</c>, <c>registration</c>, <c>reset</c> or <c>email</c>.</param>
-public sealed record LinkBody(string Kind, string Email, DateTimeOffset ExpiresAt);
+/// <param name="NeedsCode">True if a reset needs a code of the second factor. Otherwise absent.</param>
+public sealed record LinkBody(string Kind, string Email, DateTimeOffset ExpiresAt, bool? NeedsCode);
 
 /// <summary>Routes of <c>/api/v1/auth</c> that request and use single-use links. Tokens are in bodies, because URLs are logged.</summary>
 internal static class LinkRoutes
@@ -36,7 +42,8 @@ internal static class LinkRoutes
             .Describe("join", "Create an account with an invitation, or with the link that verifies a registration")
             .Takes<LinkPasswordRequest>(WithPassword)
             .Returns<LoginBody>(200, "A login of the new account.", LoginIssuer.LoginExample)
-            .Fails(Problems.UnknownLink, Problems.EmailTaken, Problems.RegistrationClosed, Problems.MethodDisabled);
+            .Fails(Problems.UnknownLink, Problems.EmailTaken, Problems.RegistrationClosed, Problems.MethodDisabled)
+            .Fails(Problems.SecondFactorRequired);
         open.MapPost("/password-reset", RequestResetAsync)
             .Describe("requestPasswordReset", "Mail a link that resets the password")
             .Takes<ResetRequest>("""{"email":"user@example.com"}""")
@@ -44,9 +51,9 @@ internal static class LinkRoutes
             .Fails(Problems.MethodDisabled);
         open.MapPost("/password-reset/confirm", ResetAsync)
             .Describe("resetPassword", "Set a new password with a reset link")
-            .Takes<LinkPasswordRequest>(WithPassword)
+            .Takes<LinkResetRequest>(WithPassword)
             .Returns<LoginBody>(200, "A login. All others have ended, and the default API key was replaced.", LoginIssuer.LoginExample)
-            .Fails(Problems.UnknownLink);
+            .Fails(Problems.UnknownLink, Problems.CodeRequired, Problems.WrongCode, Problems.SecondFactorRequired);
         open.MapPost("/email/confirm", ConfirmEmailAsync)
             .Describe("confirmEmail", "Confirm a new email address with the link that it received")
             .Takes<LinkRequest>(WithToken)
@@ -65,10 +72,17 @@ internal static class LinkRoutes
             _ => Problems.UnknownLink.ToResult(),
         };
 
-    private static async Task<IResult> InspectAsync(LinkRequest request, LinkStore links, CancellationToken ct) =>
-        await links.FindAsync(request.Token, ct) is { } link
-            ? PlainJson.Answer(new LinkBody(AccountLink.NameOf(link.Kind), link.Email, link.ExpiresAt), AccountJson.Default.LinkBody)
-            : Problems.UnknownLink.ToResult();
+    private static async Task<IResult> InspectAsync(LinkRequest request, LinkStore links, SecondFactorStore factors, CancellationToken ct)
+    {
+        if (await links.FindAsync(request.Token, ct) is not { } link)
+        {
+            return Problems.UnknownLink.ToResult();
+        }
+
+        var needsCode = link is { Kind: LinkKind.Reset, UserId: { } id } && await factors.FindAsync(id, ct) is not null;
+        LinkBody body = new(AccountLink.NameOf(link.Kind), link.Email, link.ExpiresAt, needsCode ? true : null);
+        return PlainJson.Answer(body, AccountJson.Default.LinkBody);
+    }
 
     private static async Task<IResult> JoinAsync(
         LinkPasswordRequest request,
@@ -107,7 +121,8 @@ internal static class LinkRoutes
 
     /// <summary>Works with passwords turned off too: the server's command must let an admin in while the provider is unavailable.</summary>
     private static async Task<IResult> ResetAsync(
-        LinkPasswordRequest request,
+        LinkResetRequest request,
+        SecondFactorCheck factors,
         HttpRequest http,
         LinkStore links,
         LinkRedemption redemption,
@@ -123,11 +138,25 @@ internal static class LinkRoutes
             return Problems.UnknownLink.ToResult();
         }
 
-        return rules.Refuse(request.Password, link.Email)
+        if (rules.Refuse(request.Password, link.Email) is { } weak)
+        {
+            return weak;
+        }
+
+        // The code comes first. Otherwise a mailbox would be enough to lock the account's holder out.
+        var (refusal, hasPassed) = await factors.VerifyAsync(
+            link.UserId!.Value,
+            SignInWay.Link,
+            request.Code,
+            http.HttpContext.Response,
+            ct
+        );
+        return refusal
             ?? await issuer.BeginAsync(
                 await redemption.ResetPasswordAsync(link, hasher.HashPassword(null!, request.Password!), !options.Value.PasswordLogin, ct),
                 http,
-                ct
+                ct,
+                hasPassed
             );
     }
 

@@ -1,9 +1,10 @@
 using Lifecycle.Store.Limiting;
+using VideoPlatform.Management.Accounts.SecondFactors;
 
 namespace VideoPlatform.Management.Accounts;
 
-/// <summary>Begins a login for a client that has proved its account: by a password, a link or an ID token.</summary>
-internal sealed class LoginIssuer(UserStore users, LoginStore logins, Quotas quotas, Credentials credentials)
+/// <summary>Begins a login for a client that has proved its account: by a password, a link or an ID token, and by its second factor.</summary>
+internal sealed class LoginIssuer(UserStore users, LoginStore logins, Quotas quotas, Credentials credentials, SecondFactorCheck factors)
 {
     public const string LoginExample = $$"""
         {"token":"eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.e30.example","user_id":"{{Example.User}}",
@@ -23,24 +24,42 @@ internal sealed class LoginIssuer(UserStore users, LoginStore logins, Quotas quo
             _ => Problems.UnknownLink.ToResult(),
         };
 
-    public async Task<IResult> BeginAsync(AccountAdmission admission, HttpRequest request, CancellationToken ct) =>
-        admission.User is { } user ? await BeginAsync(user, request, ct) : Explain(admission.Refusal);
+    public async Task<IResult> BeginAsync(AccountAdmission admission, HttpRequest request, CancellationToken ct, bool hasPassed = false) =>
+        admission.User is { } user ? await IssueAsync(user, SignInWay.Link, hasPassed, request, ct) : Explain(admission.Refusal);
 
     /// <param name="user">As it was before the proof was checked.</param>
-    public async Task<IResult> BeginAsync(User user, HttpRequest request, CancellationToken ct)
+    public async Task<IResult> BeginAsync(User user, SignInWay way, string? code, HttpRequest request, CancellationToken ct)
     {
-        if (user.IsSuspended)
+        var (refusal, hasPassed) =
+            string.IsNullOrWhiteSpace(code) || user.IsSuspended
+                ? default
+                : await factors.VerifyAsync(user.Id, way, code, request.HttpContext.Response, ct);
+        return refusal ?? await IssueAsync(user, way, hasPassed, request, ct);
+    }
+
+    /// <param name="hasPassed">Whether a code of the second factor was accepted.</param>
+    public async Task<IResult> IssueAsync(
+        User user,
+        SignInWay way,
+        bool hasPassed,
+        HttpRequest request,
+        CancellationToken ct,
+        string[]? recoveryCodes = null
+    )
+    {
+        if ((user.IsSuspended ? Problems.AccountSuspended.ToResult() : await DemandAsync()) is { } refusal)
         {
-            return Problems.AccountSuspended.ToResult();
+            return refusal;
         }
 
         var use = await quotas.UseAsync(user.Id, ct);
         var login = await logins.BeginAsync(user.Id, request.Headers.UserAgent.ToString(), credentials.TokenLife, ct);
-        // A reset or a suspension during the check has raised the version, but has missed this login.
-        if ((await users.FindAsync(user.Id, ct))?.ApiKeyVersion != user.ApiKeyVersion)
+        // A reset, a suspension or a new second factor during the check has missed this login.
+        var isCurrent = (await users.FindAsync(user.Id, ct))?.ApiKeyVersion == user.ApiKeyVersion;
+        if ((isCurrent ? await DemandAsync() : Problems.WrongLogin.ToResult()) is { } late)
         {
             await logins.EndAsync(user.Id, login, ct);
-            return Problems.WrongLogin.ToResult();
+            return late;
         }
 
         return PlainJson.Answer(
@@ -50,10 +69,13 @@ internal sealed class LoginIssuer(UserStore users, LoginStore logins, Quotas quo
                 user.Email,
                 credentials.DefaultApiKeyOf(user),
                 use?.Limit ?? 0,
-                use?.Used ?? 0
+                use?.Used ?? 0,
+                recoveryCodes
             ),
             AccountJson.Default.LoginBody
         );
+
+        async Task<IResult?> DemandAsync() => hasPassed ? null : await factors.DemandAsync(user, way, ct);
     }
 
     /// <summary>Stands in for the password check before a sensitive change. An API key or an old session is not enough.</summary>

@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Addresses;
+using VideoPlatform.Management.Accounts.SecondFactors;
 
 namespace VideoPlatform.Management.Accounts;
 
@@ -7,14 +8,23 @@ public static class ResetCommand
 {
     public const string Name = "reset-password";
 
+    /// <summary>After the address, this also removes the account's second factor.</summary>
+    private const string FactorFlag = "--second-factor";
+
     /// <returns>The exit code.</returns>
     public static async Task<int> RunAsync(string[] args, CancellationToken ct)
     {
         using ConfigurationManager settings = new();
         settings.AddJsonFile("appsettings.json", optional: true).AddEnvironmentVariables();
-        if (args is not [var email] || !EmailAddress.IsWellFormed(email) || settings.GetConnectionString("videodb") is not { } connection)
+        if (
+            args is not [var email, .. [] or [FactorFlag]]
+            || !EmailAddress.IsWellFormed(email)
+            || settings.GetConnectionString("videodb") is not { } connection
+        )
         {
-            await Console.Error.WriteLineAsync($"Usage: {Name} EMAIL, with Upload.Api's ConnectionStrings__videodb in the environment.");
+            await Console.Error.WriteLineAsync(
+                $"Usage: {Name} EMAIL [{FactorFlag}], with Upload.Api's ConnectionStrings__videodb in the environment."
+            );
             return 2;
         }
 
@@ -31,6 +41,18 @@ public static class ResetCommand
             if (await new LinkStore(database).CreateResetAsync(null, user.Id, TimeSpan.FromHours(1), ct) is not { } issued)
             {
                 return await FailAsync($"{email} is suspended. Reset the password of an admin who is not.");
+            }
+
+            SecondFactorStore factors = new(database);
+            if (args is [_, FactorFlag] && await factors.RemoveAsync(user.Id, SecondFactorStore.Reset, ct))
+            {
+                await Console.Error.WriteLineAsync("The second factor was removed. The password alone signs in again.");
+            }
+            else if (await factors.FindAsync(user.Id, ct) is not null)
+            {
+                await Console.Error.WriteLineAsync(
+                    $"The link asks for a code. If the app and the recovery codes are lost, add {FactorFlag}."
+                );
             }
 
             await Console.Error.WriteLineAsync($"Open this link within an hour to choose a password for {user.Email} and sign in:");

@@ -1,4 +1,5 @@
 using Lifecycle.Store.Limiting;
+using VideoPlatform.Management.Accounts.SecondFactors;
 using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Accounts;
@@ -12,6 +13,7 @@ namespace VideoPlatform.Management.Accounts;
 /// <param name="HasPassword">Lists omit it.</param>
 /// <param name="HasSso">Whether an identity of the provider signs in to the account. Lists omit it.</param>
 /// <param name="HasLeft">True if it only holds the content that a person has left to the admins. Otherwise absent.</param>
+/// <param name="HasTotp">True if it has a second factor. Otherwise absent.</param>
 public sealed record UserBody(
     Guid Id,
     string Email,
@@ -25,10 +27,11 @@ public sealed record UserBody(
     bool Disabled,
     bool? HasPassword,
     bool? HasSso,
-    bool? HasLeft
+    bool? HasLeft,
+    bool? HasTotp
 )
 {
-    public static UserBody Of(User user, QuotaUse? use = null, SignInMethods? methods = null) =>
+    public static UserBody Of(User user, QuotaUse? use = null, SignInMethods? methods = null, bool hasTotp = false) =>
         new(
             user.Id,
             user.Email,
@@ -42,7 +45,8 @@ public sealed record UserBody(
             user.IsSuspended,
             methods?.HasPassword,
             methods?.HasIdentity,
-            user.HasLeft ? true : null
+            user.HasLeft ? true : null,
+            hasTotp || methods?.HasTotp == true ? true : null
         );
 }
 
@@ -113,10 +117,12 @@ internal static class UserRoutes
             .Returns<ResetLinkBody>(201, "The link, valid for a day. Earlier reset links of the account no longer work.")
             .WithExample($$"""{"url":"https://example.com/web/reset#{{LinkRoutes.TokenExample}}","expires_at":"2025-01-18T09:50:00Z"}""")
             .Fails(Problems.AccountSuspended, Problems.MethodDisabled);
+        users.MapTotpReset();
     }
 
     private static async Task<IResult> ListAsync(
         UserStore users,
+        SecondFactorStore factors,
         string? q,
         bool? duplicates,
         string? after,
@@ -137,7 +143,9 @@ internal static class UserRoutes
         var (shown, next) = page.Cut(await users.ListAsync(q?.Trim() ?? "", duplicates == true, page.Below, page.Asked, ct), user =>
             user.Id
         );
-        return PlainJson.Answer(new UsersBody([.. shown.Select(user => UserBody.Of(user))], next), AccountJson.Default.UsersBody);
+        var guarded = await factors.WhichHaveAsync([.. shown.Select(user => user.Id)], ct);
+        UsersBody body = new([.. shown.Select(user => UserBody.Of(user, hasTotp: guarded.Contains(user.Id)))], next);
+        return PlainJson.Answer(body, AccountJson.Default.UsersBody);
     }
 
     private static async Task<IResult> GetAsync(string userId, UserStore users, Quotas quotas, CancellationToken ct) =>

@@ -1,1 +1,3 @@
-delete from account_links -- they can have been used or revoked since the backup
+-- Links can have been used or revoked since the backup, and mails sent.
+with sent as (delete from second_factor_mails)
+delete from account_links

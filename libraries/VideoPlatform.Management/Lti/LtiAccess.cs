@@ -27,11 +27,14 @@ public static class LtiAccess
                 async (invocation, next) =>
                     invocation.HttpContext.Features.Get<LtiSession>() is not { } session ? Problems.LtiSessionEnded.ToResult()
                     : isForInstructors && !session.IsInstructor ? Problems.Forbidden.ToResult("Only the course's instructors can do this.")
+                    : isForInstructors && session.NeedsCode ? Problems.CodeRequired.ToResult()
                     : await next(invocation)
             );
 
     public static OperationDoc InLtiSession(this OperationDoc operation) =>
-        operation.Header(Header, "The session from `launchLti`.", required: true).Fails(Problems.LtiSessionEnded, Problems.Forbidden);
+        operation
+            .Header(Header, "The session from `launchLti`.", required: true)
+            .Fails(Problems.LtiSessionEnded, Problems.Forbidden, Problems.CodeRequired);
 
     public static LtiSession Launch(this HttpRequest request) => request.HttpContext.Features.Get<LtiSession>()!;
 

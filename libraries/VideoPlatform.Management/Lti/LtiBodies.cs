@@ -56,6 +56,9 @@ public sealed record LtiSessionBody(string State, bool CanShare, bool IsConnecte
 
     /// <summary>Present for an admin of the platform who is not in the course, and needs an existing account to add videos.</summary>
     public bool? IsGuest { get; init; }
+
+    /// <summary>Present if the account has a second factor. An instructor can share only after `sendLtiCode`.</summary>
+    public bool? NeedsCode { get; init; }
 }
 
 /// <param name="Played">Up to 1,000 ranges, in the player's seconds. Empty to read the score.</param>

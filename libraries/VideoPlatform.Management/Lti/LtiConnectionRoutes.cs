@@ -1,3 +1,4 @@
+using VideoPlatform.Management.Accounts.SecondFactors;
 using VideoPlatform.Management.Moderation;
 
 namespace VideoPlatform.Management.Lti;
@@ -34,6 +35,29 @@ internal static class LtiConnectionRoutes
             .Takes<LtiCodeBody>(Sample)
             .Returns(204, "Connected. That account now owns what the person has uploaded in launches.")
             .Fails(Problems.StorageQuotaExceeded);
+        routes
+            .MapLtiSession(isForInstructors: false)
+            .MapPost("/code", VerifyAsync)
+            .AllowViewers()
+            .Describe("sendLtiCode", "Give a code of the connected account's second factor")
+            .InLtiSession()
+            .Takes<LtiCodeBody>("""{"code":"123456"}""")
+            .Returns(204, "This launch needs no further code.")
+            .Fails(Problems.WrongCode);
+    }
+
+    private static async Task<IResult> VerifyAsync(LtiCodeBody body, HttpContext http, SecondFactorCheck factors, LtiSessions sessions)
+    {
+        var (session, ct) = (http.Request.Launch(), http.RequestAborted);
+        var (refusal, hasPassed) = session.NeedsCode
+            ? await factors.VerifyAsync(session.User.Id, SignInWay.Launch, body.Code, http.Response, ct)
+            : default;
+        if (hasPassed)
+        {
+            await sessions.RecordCodeAsync(session, ct);
+        }
+
+        return refusal ?? Results.NoContent();
     }
 
     private static async Task<IResult> ListAsync(Caller caller, LtiIdentities identities, CancellationToken ct) =>

@@ -51,7 +51,9 @@ public sealed class LtiIdentities(LifecycleDatabase database)
         await transaction.Connection.ExecuteAsync(
             """
             with ended as (delete from lti_sessions where identity_id = $1 and hash <> $4),
-                 kept as (update lti_sessions set key_version = (select api_key_version from users where id = $2) where hash = $4),
+                 kept as (
+                     update lti_sessions set key_version = (select api_key_version from users where id = $2), has_code = true
+                     where hash = $4),
                  trashed as (update trashed_rows set user_id = $2 where user_id = $3 and source in ('lti_scores', 'lti_progress')),
                  moved as (delete from group_members where user_id = $3 and lapses_at is not null returning group_id, lapses_at)
             insert into group_members (group_id, user_id, role, lapses_at) select group_id, $2, 'member', lapses_at from moved

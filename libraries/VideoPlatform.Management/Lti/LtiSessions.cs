@@ -3,6 +3,7 @@ using VideoPlatform.Management.Accounts;
 namespace VideoPlatform.Management.Lti;
 
 /// <summary>One launch. Unlike a login, it opens only the routes of the learning platform's frame.</summary>
+/// <param name="NeedsCode">Whether an instructor must still give a code, before the launch can act for the account.</param>
 public sealed record LtiSession(
     User User,
     byte[] Hash,
@@ -16,7 +17,8 @@ public sealed record LtiSession(
     Guid? LinkId,
     string? LineItem,
     DeepLinkReturn? Return,
-    bool SuggestsGrade
+    bool SuggestsGrade,
+    bool NeedsCode
 )
 {
     /// <summary>Never an admin, whatever the account's role.</summary>
@@ -95,7 +97,8 @@ public sealed class LtiSessions(LifecycleDatabase database)
             $"""
             select u.*, s.hash, i.id as identity_id, i.is_connected, p.id as platform_id, c.deployment_id, s.group_id, s.is_instructor,
                    s.link_id, s.line_item, s.return_url as url, s.return_data as data, s.takes_grades,
-                   s.is_guest, s.suggests_grade
+                   s.is_guest, s.suggests_grade,
+                   s.is_instructor and not s.has_code and exists (select from second_factors f where f.user_id = u.id) as needs_code
             from lti_sessions s
             join lti_identities i on i.id = s.identity_id
             join (select {UserStore.Columns} from users where disabled_at is null) u on u.id = i.user_id
@@ -108,6 +111,9 @@ public sealed class LtiSessions(LifecycleDatabase database)
             Map,
             ct
         );
+
+    public Task RecordCodeAsync(LtiSession session, CancellationToken ct) =>
+        database.Source.ExecuteAsync("update lti_sessions set has_code = true where hash = $1", [session.Hash], ct);
 
     /// <summary>Deletes expired sessions, and memberships that no launch has renewed.</summary>
     public async Task DeleteLapsedAsync(CancellationToken ct)

@@ -39,7 +39,7 @@ internal static class LtiViewingRoutes
     )
     {
         var session = request.Launch();
-        var canShare = session.IsInstructor && session.User.Role != Role.Viewer;
+        var canShare = session.IsInstructor && session.User.Role != Role.Viewer && !session.NeedsCode;
         var state =
             session.Return is not null ? "picking"
             : session.LinkId is null ? "unlinked"
@@ -48,6 +48,7 @@ internal static class LtiViewingRoutes
         {
             SuggestsGrade = session.SuggestsGrade ? true : null,
             IsGuest = session.IsGuest ? true : null,
+            NeedsCode = session.NeedsCode ? true : null,
         };
         if (await links.FindAsync(session, ct) is not { } link || await contents.FindAsync(link.Target, ct) is not { } content)
         {

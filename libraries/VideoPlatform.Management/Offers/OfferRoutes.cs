@@ -69,7 +69,8 @@ internal static class OfferRoutes
             .Describe("joinWithOffer", "Accept an offer with a new account for its address")
             .Takes<OfferJoinRequest>(LinkRoutes.WithPassword)
             .Returns<LoginBody>(200, "A login of the new account.", LoginIssuer.LoginExample)
-            .Fails(Problems.UnknownLink, Problems.EmailTaken, Problems.RegistrationClosed, Problems.MethodDisabled);
+            .Fails(Problems.UnknownLink, Problems.EmailTaken, Problems.RegistrationClosed, Problems.MethodDisabled)
+            .Fails(Problems.SecondFactorRequired);
     }
 
     private static async Task<IResult> InspectAsync(

@@ -1,4 +1,5 @@
 using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Accounts.SecondFactors;
 
 namespace VideoPlatform.Management.Sso;
 
@@ -47,7 +48,9 @@ internal static class SsoRoutes
                 Problems.RegistrationClosed,
                 Problems.AccountSuspended,
                 Problems.UnknownLink,
-                Problems.EmailTaken
+                Problems.EmailTaken,
+                Problems.CodeRequired,
+                Problems.SecondFactorRequired
             );
         auth.MapPost("/sso/connect", ConnectAsync)
             .Describe("connectSso", "Let an identity sign in to this account")
@@ -106,7 +109,7 @@ internal static class SsoRoutes
             (user, refusal) = await admission.CreateAsync(claims, role, request.Invitation, ct);
         }
 
-        return user is null ? refusal! : await issuer.BeginAsync(user, http, ct);
+        return user is null ? refusal! : await issuer.BeginAsync(user, SignInWay.Provider, code: null, http, ct);
     }
 
     private static async Task<IResult> ConnectAsync(

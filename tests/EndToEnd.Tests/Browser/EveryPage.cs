@@ -18,7 +18,7 @@ internal static class EveryPage
         await admin.SignInAsAdminAsync();
         using var beacon = await platform.Http.PostAsJsonAsync($"/stream/{video}/beacon", new { startupMs = 300, parts = (int[])[0] }, Ct);
         await CheckAsync(stranger.Page, "/", "/sign-in", "/sign-up", $"/watch/{video}", $"/embed/{video}", $"/watch/{Guid.NewGuid()}");
-        await CheckAsync(stranger.Page, "/web/forgot", "/web/join", "/web/reset#used");
+        await CheckAsync(stranger.Page, "/web/forgot", "/web/code", "/web/join", "/web/reset#used");
         await CheckAsync(admin.Page, "/users", "/users?tab=invitations", "/system");
         await CheckAsync(
             visitor.Page,

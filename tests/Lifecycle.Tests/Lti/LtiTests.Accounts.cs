@@ -34,6 +34,26 @@ public sealed partial class LtiTests
     }
 
     [Fact]
+    public async Task A_launch_acts_for_an_account_with_a_second_factor_only_after_a_code()
+    {
+        var earlier = await LaunchAsync("teacher 2", "a");
+        await ConnectAsync(earlier, _owner);
+        var app = await Authenticator.SetUpAsync(shared.Store, _owner);
+        var launch = await LaunchAsync("teacher 2", "a");
+        Assert.Equal(("True", "False"), ((await OpenAsync(launch)).Field("needs_code"), (await OpenAsync(launch)).Field("can_share")));
+        foreach (var route in (string[])["GET choices", "GET uses", "POST links", "POST upload-token"])
+        {
+            await launch.ExpectAsync(route.Replace(" ", " lti/session/"), new { }, "401 code-required");
+        }
+
+        await launch.ExpectAsync("POST lti/session/code", new { code = "wrong" }, "401 wrong-code");
+        await launch.ExpectAsync("POST lti/session/code", new { code = await app.NextAsync() }, "204");
+
+        await launch.ExpectAsync("GET lti/session/choices", null, "200");
+        await earlier.ExpectAsync("GET lti/session/choices", null, "401 code-required");
+    }
+
+    [Fact]
     public async Task A_learner_who_teaches_can_upload_until_an_admin_takes_the_role()
     {
         await LaunchAsync("tutor", "a");

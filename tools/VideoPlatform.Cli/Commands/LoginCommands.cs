@@ -9,13 +9,14 @@ internal static class LoginCommands
     {
         Argument<string?> address = new("url") { Description = "Such as https://video.example.com", Arity = ArgumentArity.ZeroOrOne };
         Option<string> email = new("--email") { Description = "Read this account's password instead, and create a key" };
-        return CommandCall.Define("login", "Store an API key, from a prompt or standard input", [address, email], async (call, ct) =>
+        Option<string> code = new("--code") { Description = "With --email, the second factor's code. Default: asked for if needed" };
+        return CommandCall.Define("login", "Store an API key, from a prompt or standard input", [address, email, code], async (call, ct) =>
         {
             var url = SavedLogin.ParseUrl(
                 call.Get(address) ?? SavedLogin.Variable("VIDEOPLATFORM_URL") ?? SavedLogin.Read()?.Url.AbsoluteUri
             );
             var login = call.Get(email) is { } name
-                ? await CreateKeyAsync(call, url, name, ct)
+                ? await CreateKeyAsync(call, url, name, call.Get(code), ct)
                 : new(url, (await ReadSecretAsync("API key", ct)).Trim());
             var account = await call.Connect(login).GetAccountAsync(ct);
             var earlier = SavedLogin.Read();
@@ -51,13 +52,32 @@ internal static class LoginCommands
         }
     }
 
-    private static async Task<SavedLogin> CreateKeyAsync(CommandCall call, Uri url, string email, CancellationToken ct)
+    private static async Task<SavedLogin> CreateKeyAsync(CommandCall call, Uri url, string email, string? code, CancellationToken ct)
     {
-        var login = await call.Connect(url).LogInAsync(email, await ReadSecretAsync("Password", ct), ct);
+        var login = await LogInAsync(call.Connect(url), email, code, ct);
         var client = call.Connect(url, token: login.Token);
         var key = await client.CreateApiKeyAsync($"vp on {Environment.MachineName}", ct);
         await client.LogOutAsync(ct);
         return new(url, key.Key!, key.Id);
+    }
+
+    private static async Task<LoginAnswer> LogInAsync(VideoPlatformClient client, string email, string? code, CancellationToken ct)
+    {
+        try
+        {
+            return await client.LogInWithCodeAsync(email, await ReadSecretAsync("Password", ct), code, ct);
+        }
+        catch (VideoPlatformException refusal) when (refusal is { Code: "code-required", Challenge: { } challenge })
+        {
+            return await client.FinishLoginAsync(challenge, await ReadSecretAsync("Code of the second factor", ct), ct: ct);
+        }
+        catch (VideoPlatformException refusal) when (refusal.Code == "second-factor-required")
+        {
+            throw new VideoPlatformException(refusal.Status, $"{refusal.Message} Sign in to the site and set it up.")
+            {
+                Code = refusal.Code,
+            };
+        }
     }
 
     /// <summary>Secrets are not arguments, which other users and the shell's history would see.</summary>

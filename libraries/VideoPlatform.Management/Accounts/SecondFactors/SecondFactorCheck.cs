@@ -1,0 +1,93 @@
+using Lifecycle.Store.Limiting;
+
+namespace VideoPlatform.Management.Accounts.SecondFactors;
+
+internal sealed class TotpSecrets(IOptions<AccountOptions> options) : SecretCipher(options.Value.KeysFor("totp-secret"));
+
+/// <summary>Decides whether a sign-in needs a code, and checks it (ADR 88).</summary>
+internal sealed class SecondFactorCheck(
+    SecondFactorStore store,
+    TotpSecrets secrets,
+    Challenges challenges,
+    RateBuckets buckets,
+    RateLimitMetrics metrics,
+    IOptions<AccountOptions> accounts,
+    IOptions<OidcOptions> oidc,
+    TimeProvider time
+)
+{
+    /// <summary>Three codes of a million are right at any time, so a month of guessing succeeds once in about 460.</summary>
+    private static readonly RateLimit _guesses = new("code", 1.0 / TimeSpan.SecondsPerHour, 10);
+
+    public bool IsRequiredOf(User user) =>
+        accounts.Value.RequireSecondFactor is SecondFactorRule.Everyone
+        || (accounts.Value.RequireSecondFactor, user.Role) is (SecondFactorRule.Admins, Role.Admin);
+
+    /// <returns>The refusal with which a sign-in continues, or null if it needs no second factor.</returns>
+    public async Task<IResult?> DemandAsync(User user, SignInWay way, CancellationToken ct)
+    {
+        var problem =
+            way == SignInWay.Provider && oidc.Value.TrustSecondFactor ? null
+            : await store.FindAsync(user.Id, ct) is not null ? Problems.CodeRequired
+            : IsRequiredOf(user) ? Problems.SecondFactorRequired
+            : null;
+        return problem is null ? null : new ProblemResult(problem, challenge: challenges.Write(user.Id, new(user.ApiKeyVersion, way)));
+    }
+
+    /// <summary>Uses a code up. Call it only after the first factor, so that strangers cannot use up the guesses.</summary>
+    /// <returns>Neither a refusal nor a pass if the account has no second factor.</returns>
+    public async Task<(IResult? Refusal, bool HasPassed)> VerifyAsync(
+        Guid userId,
+        SignInWay way,
+        string? code,
+        HttpResponse response,
+        CancellationToken ct
+    )
+    {
+        if (await store.FindAsync(userId, ct) is not { } factor)
+        {
+            return (null, false);
+        }
+
+        if (string.IsNullOrWhiteSpace(code))
+        {
+            return (Problems.CodeRequired.ToResult(), false);
+        }
+
+        var bucket = $"code {way} {factor.Id}";
+        var decision = await buckets.TakeAsync(bucket, _guesses, ct);
+        if (!decision.Admitted)
+        {
+            metrics.Refused(_guesses.Policy);
+            response.Show(decision);
+            return (decision.ToRefusal(), false);
+        }
+
+        var isRight =
+            secrets.Decrypt(userId, factor.Secret) is { } secret && Codes.StepOf(secret, code, time.GetUtcNow()) is { } step
+                ? await store.UseStepAsync(factor, step, ct)
+                : await store.UseRecoveryCodeAsync(userId, code, ct);
+        if (!isRight)
+        {
+            return (Problems.WrongCode.ToResult(), false);
+        }
+
+        await buckets.ReturnAsync(bucket, _guesses, ct);
+        return (null, true);
+    }
+
+    /// <summary>While <c>Accounts:Secret</c> is being replaced, encrypts the secrets under the new one.</summary>
+    public async Task RenewAsync(CancellationToken ct)
+    {
+        for (var after = Guid.Empty; secrets.AreRenewed && await store.ListAsync(after, ct) is [.., var last] factors; after = last.UserId)
+        {
+            foreach (var factor in factors)
+            {
+                if (secrets.Renew(factor.UserId, factor.Secret) is { } renewed)
+                {
+                    await store.ReplaceSecretAsync(factor, renewed, ct);
+                }
+            }
+        }
+    }
+}
