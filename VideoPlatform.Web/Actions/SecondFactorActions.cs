@@ -18,6 +18,11 @@ internal static class SecondFactorActions
             CodeStep.Forget(context);
             return context.Done("Saved.", ActionResults.LocalOr(next, "/"));
         });
+        web.MapPost("/code/cancel", (HttpContext context) =>
+        {
+            CodeStep.Forget(context); // or the next person at this computer could finish the step
+            return context.Continue(context.Account() is null ? "/sign-in" : "/account");
+        });
         var own = web.MapGroup("").RequireAuthorization();
         own.MapPost("/account/totp", async (HttpContext context, PlatformApi api, IFormCollection form) =>
             Show(context, new(Section) { Setup = await api.Client.BeginTotpAsync(form["password"], context.RequestAborted) })
@@ -40,7 +45,7 @@ internal static class SecondFactorActions
     }
 
     /// <summary>Begins the session, or leads to the second factor if the API asks for it.</summary>
-    /// <param name="message">Shown if the session begins at once.</param>
+    /// <param name="message">Says what the form has done.</param>
     public static async Task<IResult> SignInAsync(this HttpContext context, string path, object proof, string? next, string? message = null)
     {
         var api = context.RequestServices.GetRequiredService<PlatformApi>();
@@ -50,7 +55,7 @@ internal static class SecondFactorActions
         }
         catch (VideoPlatformException refusal) when (refusal is { Code: "code-required", Challenge: { } challenge })
         {
-            return Show(context, new(next) { Challenge = challenge });
+            return Show(context, new(next ?? (message is null ? null : Section)) { Challenge = challenge, Notice = message });
         }
         catch (VideoPlatformException refusal) when (refusal.Challenge is { } challenge)
         {

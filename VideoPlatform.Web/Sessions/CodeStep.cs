@@ -18,6 +18,9 @@ internal sealed record CodeStep(string? Next)
     /// <summary>Of a sign-in that waits for a code.</summary>
     public string? Challenge { get; init; }
 
+    /// <summary>What the form before it has done: one of the pages' texts.</summary>
+    public string? Notice { get; init; }
+
     public TotpSetup? Setup { get; init; }
 
     /// <summary>Whether the setup is part of a sign-in.</summary>

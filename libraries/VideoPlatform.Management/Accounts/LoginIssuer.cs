@@ -3,7 +3,7 @@ using VideoPlatform.Management.Accounts.SecondFactors;
 
 namespace VideoPlatform.Management.Accounts;
 
-/// <summary>Begins a login for a client that has proved its account: by a password, a link or an ID token, and by its second factor.</summary>
+/// <summary>Begins a login for a client that has proved its account: by a password, a link or an ID token, and by its code.</summary>
 internal sealed class LoginIssuer(UserStore users, LoginStore logins, Quotas quotas, Credentials credentials, SecondFactorCheck factors)
 {
     public const string LoginExample = $$"""

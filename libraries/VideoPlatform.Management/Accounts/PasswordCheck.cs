@@ -3,6 +3,7 @@ using System.Text;
 using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Limiting;
 using Microsoft.AspNetCore.Identity;
+using VideoPlatform.Management.Accounts.SecondFactors;
 
 namespace VideoPlatform.Management.Accounts;
 
@@ -14,6 +15,7 @@ namespace VideoPlatform.Management.Accounts;
 internal sealed class PasswordCheck(
     UserStore users,
     IPasswordHasher<User> hasher,
+    SecondFactorStore factors,
     RateBuckets buckets,
     RateLimits limits,
     RateLimitMetrics metrics
@@ -22,10 +24,12 @@ internal sealed class PasswordCheck(
     /// <summary>Verified if the account does not exist, so that the login takes the same time.</summary>
     private readonly string _absentHash = hasher.HashPassword(null!, Guid.NewGuid().ToString());
 
+    /// <summary>Guards a sensitive change. With a second factor, the password and a key that it has fetched are not enough.</summary>
     public async Task<IResult?> RefuseAsync(User user, string? password, HttpResponse response, CancellationToken ct) =>
-        password is { Length: > 0 and <= PasswordRules.MaxLength }
-            ? (await FindAsync(user.Email, [user], password, response, ct)).Refusal
-            : Problems.InvalidField.ToResult("The account's current password is required.");
+        Caller.Of(response.HttpContext.User)?.LoginId is null && await factors.FindAsync(user.Id, ct) is not null
+            ? Problems.Forbidden.ToResult("An account with a second factor needs a login for this, not an API key.")
+        : password is { Length: > 0 and <= PasswordRules.MaxLength } ? (await FindAsync(user.Email, [user], password, response, ct)).Refusal
+        : Problems.InvalidField.ToResult("The account's current password is required.");
 
     /// <param name="email">The address as the client sent it.</param>
     /// <param name="accounts">Those with this address. The response does not reveal whether there are any.</param>

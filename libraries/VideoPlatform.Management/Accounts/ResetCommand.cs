@@ -46,7 +46,7 @@ public static class ResetCommand
             SecondFactorStore factors = new(database);
             if (args is [_, FactorFlag] && await factors.RemoveAsync(user.Id, SecondFactorStore.Reset, ct))
             {
-                await Console.Error.WriteLineAsync("The second factor was removed. The password alone signs in again.");
+                await Console.Error.WriteLineAsync("The second factor was removed. Set it up again after the next sign-in.");
             }
             else if (await factors.FindAsync(user.Id, ct) is not null)
             {

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Lifecycle.Tests.Access;
 
-/// <summary>Lists every way to get a login or a key. Before you add one here, make sure that it does not get around a second factor.</summary>
+/// <summary>Lists every way to get a login or a key. Before you add one, make sure that it respects a second factor.</summary>
 public sealed partial class IssuedCredentialTests
 {
     private const string ByIssuer = "LoginIssuer demands the code";
@@ -53,15 +53,21 @@ public sealed partial class IssuedCredentialTests
     private static readonly string[] _makers =
     [
         "AccountRoutes.cs: .DefaultApiKeyOf(",
+        "AccountRoutes.cs: issuer.BeginAsync(",
         "ApiKeyRoutes.cs: .DefaultApiKeyOf(",
         "ApiKeyRoutes.cs: .NewApiKey(",
         "ApiKeyStore.cs: into api_keys",
+        "LinkRoutes.cs: issuer.BeginAsync(",
+        "LinkRoutes.cs: issuer.BeginAsync(",
         "LoginIssuer.cs: .DefaultApiKeyOf(",
         "LoginIssuer.cs: .TokenFor(",
         "LoginIssuer.cs: logins.BeginAsync(",
         "LoginStore.cs: into logins",
         "LtiSessions.cs: into lti_sessions",
-        "TotpRoutes.cs: hasPassed: true",
+        "OfferRoutes.cs: issuer.BeginAsync(",
+        "SsoRoutes.cs: issuer.BeginAsync(",
+        "TotpRoutes.cs: issuer.BeginAsync(",
+        "TotpRoutes.cs: issuer.IssueAsync(",
     ];
 
     [Fact]
@@ -94,6 +100,8 @@ public sealed partial class IssuedCredentialTests
         Assert.Equal(_makers, found.Order(StringComparer.Ordinal));
     }
 
-    [GeneratedRegex(@"\.(TokenFor|DefaultApiKeyOf|NewApiKey)\(|into (logins|api_keys|lti_sessions)\b|logins\.BeginAsync\(|hasPassed: true")]
+    [GeneratedRegex(
+        @"\.(TokenFor|DefaultApiKeyOf|NewApiKey)\(|into (logins|api_keys|lti_sessions)\b|(logins|issuer)\.(Begin|Issue)Async\("
+    )]
     private static partial Regex Maker();
 }

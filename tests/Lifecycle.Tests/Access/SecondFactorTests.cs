@@ -16,7 +16,7 @@ public sealed class SecondFactorTests(SharedStore shared, TokenIssuer provider) 
     public async Task A_login_needs_a_code_which_works_once_on_all_replicas()
     {
         var hosts = await shared.ReplicasAsync(2);
-        var (_, email, _, app) = await GuardedAsync(hosts[0]);
+        var (_, email, token, app) = await GuardedAsync(hosts[0]);
         var refused = await hosts[0].Http.ExpectAsync(Login, With(email, null), "401 code-required");
         using var waiting = hosts[0].Client(refused.Field("challenge"));
         await waiting.ExpectAsync("GET auth/me", null, "401 unauthorized");
@@ -28,6 +28,8 @@ public sealed class SecondFactorTests(SharedStore shared, TokenIssuer provider) 
             Assert.Equal(["200", "401 wrong-code"], outcomes.Select(each => each.Outcome).Order());
         }
 
+        using var program = hosts[0].Client(token);
+        await program.ExpectAsync("POST api-keys/default/rotate", null, "200");
         var typed = (await app.NextAsync()).Insert(3, " ");
         Assert.True((await hosts[1].MeAsync(await FinishAsync(hosts[1], refused, typed, "200"))).GetProperty("has_totp").GetBoolean());
         Assert.Empty(await shared.Store.TablesWithAsync(app.Secret));
@@ -38,7 +40,7 @@ public sealed class SecondFactorTests(SharedStore shared, TokenIssuer provider) 
     public async Task Guesses_are_limited_but_only_the_password_can_use_them_up()
     {
         var hosts = await shared.ReplicasAsync(2);
-        var (id, email, _, app) = await GuardedAsync(hosts[0]);
+        var (id, email, login, app) = await GuardedAsync(hosts[0]);
         var token = await ResetLinkAsync(hosts[0], id);
         await hosts[0]
             .Http.ExpectAsync(
@@ -60,6 +62,19 @@ public sealed class SecondFactorTests(SharedStore shared, TokenIssuer provider) 
         await hosts[1].Http.ExpectAsync(Login, With(email, await app.NextAsync()), "200");
 
         await GuessAsync(Login, code => With(email, code));
+        using var owner = hosts[0].Client(login);
+        await owner.ExpectAsync("PUT auth/password", new { old_password = ApiHost.Password, new_password = NewPassword }, "204");
+        await hosts[0]
+            .Http.ExpectAsync(
+                Login,
+                new
+                {
+                    email,
+                    password = NewPassword,
+                    code = await app.NextAsync(),
+                },
+                "200"
+            );
 
         async Task GuessAsync(string route, Func<string, object> bodyOf)
         {
@@ -98,11 +113,35 @@ public sealed class SecondFactorTests(SharedStore shared, TokenIssuer provider) 
             using var program = host.Client();
             program.DefaultRequestHeaders.Add("X-API-Key", each);
             await program.ExpectAsync("GET auth/me", null, withOldKey);
-            foreach (var change in (string[])["", "/remove", "/recovery-codes"])
+            var change = new
             {
-                await program.ExpectAsync($"POST auth/totp{change}", _password, replacesKeys ? withOldKey : "403 forbidden");
+                email = NewEmail(),
+                ApiHost.Password,
+                old_password = ApiHost.Password,
+                new_password = NewPassword,
+            };
+            foreach (var route in "POST totp,POST totp/remove,POST totp/recovery-codes,PUT password,PUT email,POST close".Split(','))
+            {
+                await program.ExpectAsync(route.Replace(" ", " auth/"), change, replacesKeys ? withOldKey : "403 forbidden");
             }
         }
+    }
+
+    [Fact]
+    public async Task An_admin_s_setup_ends_the_ways_in_that_need_no_code()
+    {
+        var host = await shared.HostAsync([.. provider.Settings, ("Oidc:TrustSecondFactor", "true")]);
+        var (id, email, _) = await host.SignUpAsync(Ct);
+        await shared.Store.ExecuteAsync("update users set role = 'admin' where id = $1", id);
+        using var admin = host.Client((await host.LoginAsync(email, Ct)).Token);
+        var (pupil, intruder) = (await admin.InviteAsync(NewEmail()), await admin.InviteAsync(NewEmail(), "admin"));
+        await admin.ExpectAsync("POST auth/sso/connect", provider.Proof(email), "204");
+
+        await Authenticator.SetUpAsync(shared.Store, admin);
+
+        await host.Http.ExpectAsync("POST auth/link", new { token = pupil }, "200");
+        await host.Http.ExpectAsync("POST auth/link", new { token = intruder }, "404 unknown-link");
+        await host.Http.ExpectAsync("POST auth/sso", provider.Proof(email), "409 email-taken");
     }
 
     [Fact]
@@ -207,7 +246,8 @@ public sealed class SecondFactorTests(SharedStore shared, TokenIssuer provider) 
 
         await user.ExpectAsync("GET auth/me", null, "401 unauthorized");
         Assert.EndsWith(
-            "user.set_up_totp user.replace_recovery_codes user.use_recovery_code login.create user.remove_totp user.set_up_totp user.reset_totp",
+            "user.set_up_totp user.replace_recovery_codes user.use_recovery_code login.create "
+                + "user.remove_totp user.set_up_totp user.reset_totp",
             await shared.Store.ActionsOfAsync(id),
             StringComparison.Ordinal
         );

@@ -1,4 +1,6 @@
 using System.Buffers.Text;
+using System.Security.Cryptography;
+using System.Text;
 
 namespace VideoPlatform.Management.Accounts.SecondFactors;
 
@@ -12,12 +14,13 @@ internal enum SignInWay
 }
 
 /// <summary>A sign-in or a setup that waits for a code. Clients get it encrypted, so any replica can continue it.</summary>
-/// <param name="KeyVersion">Rises with a new password and a suspension, which so end the challenge.</param>
 /// <param name="Secret">Of the app that is being set up.</param>
 /// <param name="LoginId">The login that sets it up. Null during a sign-in.</param>
-internal sealed record Challenge(int KeyVersion, SignInWay Way, string? Secret = null, Guid? LoginId = null)
+internal sealed record Challenge(SignInWay Way, string? Secret = null, Guid? LoginId = null)
 {
     public DateTimeOffset ExpiresAt { get; init; }
+
+    public string? PasswordStamp { get; init; }
 }
 
 internal sealed class Challenges(UserStore users, IOptions<AccountOptions> options, TimeProvider time)
@@ -26,10 +29,18 @@ internal sealed class Challenges(UserStore users, IOptions<AccountOptions> optio
     /// <summary>Enough to install an app.</summary>
     private static readonly TimeSpan _life = TimeSpan.FromMinutes(15);
 
-    public string Write(Guid userId, Challenge challenge)
+    /// <summary>Changes with the password. The version of the API key would not do, because anybody with a key can raise that.</summary>
+    public async Task<string> PasswordStampAsync(Guid userId, CancellationToken ct) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{await users.FindPasswordHashAsync(userId, ct)}")), 0, 8);
+
+    /// <param name="user">As it was before the proof was checked.</param>
+    public async Task<string> WriteAsync(User user, Challenge challenge, CancellationToken ct)
     {
-        var text = JsonSerializer.Serialize(challenge with { ExpiresAt = time.GetUtcNow() + _life }, TotpJson.Default.Challenge);
-        return $"{userId:N}.{Base64Url.EncodeToString(Encrypt(userId, text))}";
+        var stamp = await PasswordStampAsync(user.Id, ct);
+        var isCurrent = (await users.FindAsync(user.Id, ct))?.ApiKeyVersion == user.ApiKeyVersion; // or the stamp may be a new password's
+        challenge = challenge with { ExpiresAt = time.GetUtcNow() + _life, PasswordStamp = isCurrent ? stamp : null };
+        var text = JsonSerializer.Serialize(challenge, TotpJson.Default.Challenge);
+        return $"{user.Id:N}.{Base64Url.EncodeToString(Encrypt(user.Id, text))}";
     }
 
     /// <returns>Null unless it is ours and still valid.</returns>
@@ -40,8 +51,8 @@ internal sealed class Challenges(UserStore users, IOptions<AccountOptions> optio
         && Decrypt(userId, Base64Url.DecodeFromChars(encrypted)) is { } text
         && JsonSerializer.Deserialize(text, TotpJson.Default.Challenge) is { } challenge
         && challenge.ExpiresAt > time.GetUtcNow()
-        && await users.FindAsync(userId, ct) is { } user
-        && user.ApiKeyVersion == challenge.KeyVersion
+        && await users.FindAsync(userId, ct) is { IsSuspended: false } user
+        && challenge.PasswordStamp == await PasswordStampAsync(userId, ct)
             ? (user, challenge)
             : null;
 }

@@ -31,7 +31,7 @@ internal sealed class SecondFactorCheck(
             : await store.FindAsync(user.Id, ct) is not null ? Problems.CodeRequired
             : IsRequiredOf(user) ? Problems.SecondFactorRequired
             : null;
-        return problem is null ? null : new ProblemResult(problem, challenge: challenges.Write(user.Id, new(user.ApiKeyVersion, way)));
+        return problem is null ? null : new ProblemResult(problem, challenge: await challenges.WriteAsync(user, new(way), ct));
     }
 
     /// <summary>Uses a code up. Call it only after the first factor, so that strangers cannot use up the guesses.</summary>
@@ -54,7 +54,8 @@ internal sealed class SecondFactorCheck(
             return (Problems.CodeRequired.ToResult(), false);
         }
 
-        var bucket = $"code {way} {factor.Id}";
+        // The guesses of somebody who knew an earlier password no longer count.
+        var bucket = $"code {way} {factor.Id} {await challenges.PasswordStampAsync(userId, ct)}";
         var decision = await buckets.TakeAsync(bucket, _guesses, ct);
         if (!decision.Admitted)
         {

@@ -6,7 +6,11 @@ internal sealed record SecondFactor(Guid UserId, Guid Id, byte[] Secret, int Rec
 /// <summary>A new app, whose first code has been seen.</summary>
 /// <param name="Secret">Encrypted.</param>
 /// <param name="LoginId">The login that stays. Without one, an account that has a second factor keeps that.</param>
-internal sealed record NewFactor(byte[] Secret, long Step, string[] RecoveryCodes, Guid? LoginId, bool ReplacesKeys);
+internal sealed record NewFactor(byte[] Secret, long Step, string[] RecoveryCodes, Guid? LoginId, bool ReplacesKeys)
+{
+    /// <summary>Set if single sign-on needs no code. Somebody with the password could have connected their own identity.</summary>
+    public bool DistrustsIdentity { get; init; }
+}
 
 /// <summary>Stores second factors. Each change is audited and gets its mail in the same transaction.</summary>
 internal sealed class SecondFactorStore(LifecycleDatabase database)
@@ -31,7 +35,7 @@ internal sealed class SecondFactorStore(LifecycleDatabase database)
     public Task<List<Guid>> WhichHaveAsync(Guid[] userIds, CancellationToken ct) =>
         database.Source.ListAsync("select user_id from second_factors where user_id = any($1)", [userIds], row => row.GetGuid(0), ct);
 
-    /// <summary>Also ends the other logins and the mailed links, which somebody with the password may hold.</summary>
+    /// <summary>Also ends what somebody with the password may hold: the other logins, and links to this or an admin's account.</summary>
     /// <param name="user">As it was when the password was checked.</param>
     /// <returns>The account, or null if it has changed since, or the login has ended.</returns>
     public async Task<User?> SetUpAsync(User user, NewFactor factor, CancellationToken ct)
@@ -57,14 +61,25 @@ internal sealed class SecondFactorStore(LifecycleDatabase database)
         await connection.ExecuteAsync(
             """
             with ended as (delete from logins where user_id = $1 and id is distinct from $6::uuid),
-                withdrawn as (delete from account_links where user_id = $1),
+                withdrawn as (delete from account_links where user_id = $1 or (created_by = $1 and (kind = 'reset' or role = 'admin'))),
+                disconnected as (
+                    delete from identities i using users u where $7 and u.id = $1 and i.user_id = $1 and u.password_hash <> ''
+                        and not exists (select from second_factors where user_id = $1)),
                 unused as (delete from lti_codes where user_id = $1),
                 relocked as (
                     update lti_sessions set has_code = false where identity_id in (select id from lti_identities where user_id = $1))
             insert into second_factors (user_id, id, secret, last_step, recovery_hashes) values ($1, $2, $3, $4, $5)
             on conflict (user_id) do update set id = $2, secret = $3, last_step = $4, recovery_hashes = $5, created_at = now()
             """,
-            [user.Id, Guid.NewGuid(), factor.Secret, factor.Step, HashesOf(user.Id, factor.RecoveryCodes), factor.LoginId],
+            [
+                user.Id,
+                Guid.NewGuid(),
+                factor.Secret,
+                factor.Step,
+                HashesOf(user.Id, factor.RecoveryCodes),
+                factor.LoginId,
+                factor.DistrustsIdentity,
+            ],
             ct
         );
         if (factor.ReplacesKeys)
@@ -96,7 +111,10 @@ internal sealed class SecondFactorStore(LifecycleDatabase database)
     public Task<bool> UseRecoveryCodeAsync(Guid userId, string code, CancellationToken ct) =>
         ChangeAsync(
             UsedCode,
-            "update second_factors set recovery_hashes = array_remove(recovery_hashes, $2) where user_id = $1 and $2 = any(recovery_hashes)",
+            """
+            update second_factors set recovery_hashes = array_remove(recovery_hashes, $2)
+            where user_id = $1 and $2 = any(recovery_hashes)
+            """,
             [userId, Codes.HashOf(userId, code)],
             ct
         );

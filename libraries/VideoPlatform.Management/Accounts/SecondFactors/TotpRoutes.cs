@@ -105,7 +105,7 @@ internal static class TotpRoutes
         TotpSetup setup
     ) =>
         owner.ThenAsync(caller, request.Password, http, user =>
-            setup.BeginAsync(user, new(user.ApiKeyVersion, SignInWay.Password, LoginId: caller.LoginId), http.RequestAborted)
+            setup.BeginAsync(user, new(SignInWay.Password, LoginId: caller.LoginId), http.RequestAborted)
         );
 
     private static async Task<IResult> ConfirmAsync(

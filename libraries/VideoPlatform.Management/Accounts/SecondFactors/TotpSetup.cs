@@ -9,6 +9,7 @@ internal sealed class TotpSetup(
     Challenges challenges,
     SiteStore site,
     IOptions<AccountOptions> options,
+    IOptions<OidcOptions> oidc,
     TimeProvider time
 )
 {
@@ -17,7 +18,7 @@ internal sealed class TotpSetup(
         var secret = Codes.NewSecret();
         var host = Uri.TryCreate(options.Value.PublicUrl, UriKind.Absolute, out var url) ? url.Host : "VideoPlatform";
         var uri = Codes.UriOf(secret, user.Email, (await site.GetAsync(ct)).Name ?? host);
-        TotpSetupBody body = new(secret, uri, challenges.Write(user.Id, challenge with { Secret = secret }));
+        TotpSetupBody body = new(secret, uri, await challenges.WriteAsync(user, challenge with { Secret = secret }, ct));
         return PlainJson.Answer(body, TotpJson.Default.TotpSetupBody);
     }
 
@@ -36,7 +37,10 @@ internal sealed class TotpSetup(
         }
 
         var codes = Codes.NewRecoveryCodes();
-        NewFactor factor = new(secrets.Encrypt(user.Id, challenge.Secret!), step, codes, challenge.LoginId, request.ReplaceKeys == true);
+        NewFactor factor = new(secrets.Encrypt(user.Id, challenge.Secret!), step, codes, challenge.LoginId, request.ReplaceKeys == true)
+        {
+            DistrustsIdentity = oidc.Value.TrustSecondFactor && options.Value.PasswordLogin,
+        };
         return await store.SetUpAsync(user, factor, ct) is { } changed
             ? await answer(changed, codes)
             : Problems.ChallengeExpired.ToResult();
