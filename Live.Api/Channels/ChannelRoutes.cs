@@ -36,6 +36,7 @@ internal static class ChannelRoutes
             .RequireAuthorization();
         all.MapPost(Path, CreateAsync)
             .Describe("CreateChannel", "Create a channel")
+            .Note("An account can have 20 channels. A title has at most 100 characters, and `reconnectSeconds` is at most 1,800.")
             .Takes<ChannelRequest>("""{"title":"Sunday match","visibility":"public","reconnectSeconds":600}""")
             .Returns<ChannelBody>(201, "The channel.", Example)
             .Fails(400, "The body is invalid; the issues say why.", "Validation failed.", "title is required.")
@@ -57,6 +58,7 @@ internal static class ChannelRoutes
             own.MapPatch(One, UpdateAsync)
                 .AllowEditors()
                 .Describe("UpdateChannel", "Change a channel's settings")
+                .Note("`title`, `visibility`, `nextStartAt` and `rehearsal` apply now, the others to the next broadcast or recording.")
                 .Takes<ChannelRequest>("""{"rehearsal":false}""")
                 .Returns<ChannelBody>(200, "The channel.", Example)
                 .Fails(400, "The body is invalid; the issues say why.", "Validation failed.", "rehearsal must be true or false."),

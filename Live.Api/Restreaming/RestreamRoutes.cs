@@ -48,6 +48,8 @@ internal static class RestreamRoutes
             routes
                 .MapPost(path, CreateAsync)
                 .Describe($"Create{kind}Restream", $"Add a restream target to a {source}")
+                .Note("There can be five. The URL cannot be changed, so a stored key cannot be sent elsewhere. The key is never returned.")
+                .Note("The default port is 1935 for `rtmp` and 443 for `rtmps`.")
                 .Takes<CreateRestream>("""{"name":"Partner","url":"rtmps://live.example.com/app","key":"KEY"}""")
                 .Returns<RestreamTarget>(201, "The target.", Example)
                 .Fails(400, "The body is invalid; the issues say why.", "Validation failed.", "key is required.")

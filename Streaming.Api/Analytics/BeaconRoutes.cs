@@ -23,6 +23,9 @@ internal static class BeaconRoutes
         routes
             .MapPost("/stream/{videoId}/beacon", ReceiveAsync)
             .Describe("sendBeacon", "Report what was played, for the owner's viewing figures")
+            .Note("Send one at the first frame, every 15 s, and when the player is paused or left. Pages of any origin can send it.")
+            .Note("An address can send ten times `Gateway:RequestsPerSecond`, together with its polls of a live status.")
+            .Note("It has no cookie and no identifier, and the gateway's access log leaves it out.")
             .Reads(StreamingDocument.Token)
             .Takes<Beacon>("""{"startupMs":420,"watchedMs":15000,"rebuffers":1,"rebufferMs":800,"parts":[0,1,2],"version":1}""")
             .Returns(204, "It is counted. Do not repeat a beacon whose response was lost.")

@@ -42,6 +42,8 @@ internal sealed class AudienceEndpoints(
         stream
             .MapRead("/status", StatusAsync)
             .Describe("getLiveStatus", "Get the title, the state and the viewer count of a live stream or a channel")
+            .Note("`state` is scheduled, live, interrupted (after 10 s without input), ended, recorded, cancelled or offline.")
+            .Note("`viewers` counts the pages that played in the last 20 s. A client can inflate it, so do not bill by it.")
             .Reads(entitlement, StreamingDocument.Token)
             .Query<long>("viewer", "A random number that a page sends every few seconds while it plays, to be counted.")
             .Returns<LiveStatusBody>(200, "At most a second old.")

@@ -42,6 +42,8 @@ internal static class AudioDescriptionRoutes
             .TakesLargeBodies()
             .Describe("putAudioDescription", "Add or replace an audio description")
             .Note($"The body is the complete mix, as long as the video or as its untrimmed file. {AudioDescriptionReceiver.SizeRule}")
+            .Note("Its length can differ by 5 s, or by 1 s if both lengths would fit and the start is trimmed.")
+            .Note("The request needs a Content-Length, and can last 115 minutes. The file counts towards the quota, even if it fails.")
             .Query("filename", "For lists and downloads.")
             .Query<double>("start", "With `end`, the trim that it was made for, if that is not the served one.")
             .Query<double>("end", "In seconds of the untrimmed file.")
@@ -66,6 +68,7 @@ internal static class AudioDescriptionRoutes
             .MapGet("/{language}", GetAsync)
             .IsDataPlane()
             .Describe("getAudioDescription", "Download an audio description as it was uploaded")
+            .Note("Editors do not get it, because it can contain what was trimmed off.")
             .ReturnsFile(AnyContent)
             .Fails(Problems.UnknownAudioDescription, Problems.RangeNotSatisfiable);
     }

@@ -52,6 +52,7 @@ internal static class CaptionRoutes
             .Describe("putCaptions", "Add or replace a caption track")
             .Note("The body is SRT, WebVTT, ASS, SBV or TTML of at most 10 MB, with any Content-Type. A refusal keeps the old track.")
             .Note("A tag such as `en-x-describe` stores descriptions, which the player speaks, beside the captions of that language.")
+            .Note("The language is a BCP 47 tag. Times are those of the video as it plays. The video need not be ready.")
             .Query("label", "The name in a player's menu. Default: the current one, or the language's name.")
             .Query<bool>("automatic", "`true` marks the track as automatic until it is corrected or approved.")
             .Query<bool>("screen", "`true` withholds the track if it looks like flight data. For files that no person has chosen.")
@@ -75,6 +76,7 @@ internal static class CaptionRoutes
         captions
             .MapDelete("/{language}", DeleteAsync)
             .Describe("deleteCaptions", "Delete a caption track")
+            .Note("The language is not extracted from the video's present files again.")
             .Returns(204, "The track was deleted.")
             .Fails(Problems.UnknownCaptions);
         captions

@@ -28,6 +28,7 @@ internal static class PlaylistRoutes
         var own = routes.MapGroup("/api/v1/playlists").RequireAuthorization();
         own.MapPost("/", CreateAsync)
             .Describe("createPlaylist", "Create a playlist")
+            .Note("An account can have 1,000 playlists, of 200 videos each.")
             .Takes<PlaylistRequest>($$"""{"title":"Biology 101","visibility":"private","video_ids":["{{Example.Video}}"]}""")
             .Returns<PlaylistBody>(201, "The playlist.", BodyExample)
             .Fails(Problems.TooManyPlaylists);

@@ -32,6 +32,7 @@ internal static class GrantRoutes
         own.MapPost("/", GrantHandlers.ShareAsync)
             .Describe($"share{noun}", $"Share a {kind.Name} with an email address or a named group")
             .Note("An address that no account has verified gets an offer, which becomes a grant when its link is used.")
+            .Note("There can be 200 grants and offers. An offer lasts 14 days.")
             .Takes<NamedGrantRequest>("""{"to":"Class 7b","role":"viewer"}""")
             .Returns<GrantEntry>(200, "The grant or offer.", GrantExample)
             .Fails(Problems.Forbidden, Problems.UnknownGrantee, Problems.TooManyGrants);

@@ -37,6 +37,7 @@ internal static class ShareLinkRoutes
         var own = routes.MapGroup("/api/v1/share-links").RequireAuthorization();
         own.MapPost("/", CreateAsync)
             .Describe("createShareLink", "Create a share link")
+            .Note("An account can have 200 share links.")
             .Takes<ShareLinkRequest>($$"""{"playlist_id":"{{Example.Entry}}","name":"Spring term","password":"green leaves"}""")
             .Returns<ShareLinkBody>(201, "The link.", BodyExample)
             .Fails(Problems.UnknownPlaylist, Problems.UnknownVideo, Problems.UnknownChannel, Problems.TooManyShareLinks);

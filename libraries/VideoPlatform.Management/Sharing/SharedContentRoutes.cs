@@ -18,6 +18,7 @@ internal static class SharedContentRoutes
             .MapGet("/api/v1/public/shared", OpenAsync)
             .AllowAnonymous()
             .Describe("openShareLink", "What a share link opens, with playback tokens in its addresses")
+            .Note("The tokens last four hours. Repeat the request before `tokens_expire_at`.")
             .Header(Header, "What follows the # in the link. If it has a password: the credential from `unlockShareLink`.", required: true)
             .Reads(CourseSearch.Parameter)
             .Returns<SharedBody>(200, "The playlist, the video or the channel.")

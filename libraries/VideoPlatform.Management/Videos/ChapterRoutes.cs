@@ -52,6 +52,7 @@ internal static class ChapterRoutes
             .MapPut("/", SetAsync)
             .Describe("setChapters", "Set a video's chapters")
             .Note("They replace those of the description and the file. An empty list turns chapters off.")
+            .Note("A video can have 200 chapters, with titles of 200 characters.")
             .Takes<ChaptersRequest>($$"""{"chapters":{{ListExample}}}""")
             .Returns<ChaptersBody>(200, "The chapters.", BodyExample);
         chapters
