@@ -1,6 +1,6 @@
 namespace Lifecycle.Tests.Access;
 
-/// <summary>The responses of a provider's token endpoint and SMTP server. docs/administering/accounts.md names the sources.</summary>
+/// <summary>The responses of a provider's token endpoint and SMTP server. docs/tested.md names the sources.</summary>
 /// <param name="Challenge">Precedes the refusal, and needs an empty line in reply.</param>
 internal sealed record MailProvider(
     int ErrorStatus,

@@ -8,7 +8,7 @@ namespace Lifecycle.Tests.Imports;
 
 /// <summary>
 /// A replica whose imports all connect to one loopback server, which responds as Dropbox or Google Drive by the Host header. No name is
-/// resolved. docs/using/import-export.md names the source of each response.
+/// resolved. docs/tested.md names the sources of the responses.
 /// </summary>
 public sealed class CloudHost(Servers servers) : IAsyncLifetime
 {
