@@ -54,9 +54,9 @@ internal static class CaptionActions
     private static string PathOf(Guid id, string language) =>
         $"/api/v1/videos/{id}/captions/{Uri.EscapeDataString(language.Trim().Replace('.', '-').PadRight(1, '-'))}";
 
-    private static async Task<IResult> GetAsync(HttpContext context, PlatformApi api, Guid id, string language)
+    private static async Task<IResult> GetAsync(HttpContext context, PlatformApi api, Guid id, string language, bool? untrimmed)
     {
-        using var track = await api.SendAsync(HttpMethod.Get, PathOf(id, language), null);
+        using var track = await api.SendAsync(HttpMethod.Get, PathOf(id, language) + (untrimmed == true ? "?untrimmed=true" : ""), null);
         context.Response.Headers.ETag = track.Headers.ETag?.Tag;
         return Results.Bytes(await track.Content.ReadAsByteArrayAsync(context.RequestAborted), "text/vtt; charset=utf-8");
     }

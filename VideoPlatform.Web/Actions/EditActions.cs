@@ -16,11 +16,7 @@ internal static class EditActions
         var video = own.MapGroup("/videos/{id:guid}");
         MapPoster(video);
         video.MapPost("/trim", TrimAsync);
-        video.MapGet("/trim/cues", async (PlatformApi api, Guid id, double start, double? end) =>
-            Results.Json(
-                await api.GetAsync<DividedCueList>($"/api/v1/videos/{id}/trim/cues?start={start:F3}{(end is null ? "" : $"&end={end:F3}")}")
-            )
-        );
+        video.MapGet("/trim/cues", ListDividedCuesAsync);
         video.MapPost("/untrim", (HttpContext context, PlatformApi api, Guid id) =>
             StartAsync(context, api, HttpMethod.Delete, $"{id}/trim", new { })
         );
@@ -52,6 +48,12 @@ internal static class EditActions
             ));
     }
 
+    private static async Task<IResult> ListDividedCuesAsync(PlatformApi api, Guid id, double start, double? end, string? cuts)
+    {
+        var query = $"start={start:F3}{(end is null ? "" : $"&end={end:F3}")}{(cuts is null ? "" : $"&cuts={Uri.EscapeDataString(cuts)}")}";
+        return Results.Json(await api.GetAsync<DividedCueList>($"/api/v1/videos/{id}/trim/cues?{query}"));
+    }
+
     private static async Task<IResult> TrimAsync(HttpContext context, PlatformApi api, Guid id, IFormCollection form)
     {
         var versions = (await api.GetAsync<VersionList>($"/api/v1/videos/{id}/versions")).Versions;
@@ -68,6 +70,7 @@ internal static class EditActions
         {
             start,
             end,
+            cuts = changed.TryGetValue("cuts", out var cuts) ? CutText.Read($"{cuts}") : null, // the API keeps cuts that are left out
             remove_older = form.ContainsKey("remove_older"),
         };
         return end <= start

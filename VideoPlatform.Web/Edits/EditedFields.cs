@@ -33,6 +33,7 @@ internal static class EditedFields
         [
             new("start", Text("Start"), Timecode.WriteShort(wanted?.Start)),
             new("end", Text("End"), Timecode.WriteShort(wanted?.End ?? current?.SourceDuration)),
+            new("cuts", Text("Cuts"), CutText.Write(wanted)),
         ];
 
     public static EditedField[] Loudness(OptimizationInfo state) =>

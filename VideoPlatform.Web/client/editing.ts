@@ -4,8 +4,7 @@ import { refresh } from './parts.js';
 import { t } from './texts.js';
 import { timeOf } from './time.ts';
 import { toast } from './toast.js';
-import './trim/timeline.ts';
-import { shortTimeOf } from './trim/times.ts';
+import './trim/editor.ts';
 
 const maxImageBytes = 10 * 1024 * 1024;
 
@@ -27,8 +26,7 @@ document.addEventListener('click', ({ target }) => {
   const field = button?.parentElement?.querySelector('input');
   const position = document.querySelector<HTMLVideoElement>('hls-video')?.currentTime ?? 0;
   if (!button || !field) return;
-  const write = button.closest('[data-trim]') ? shortTimeOf : timeOf; // a poster is one exact frame
-  field.value = write(position + Number(button.dataset.position));
+  field.value = timeOf(position);
   for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
 });
 

@@ -1,9 +1,12 @@
+import { secondsOf } from './time.ts';
+
 const parsed = new Map();
 
 export async function cues(url) {
   const response = await fetch(url);
   const text = response.ok ? await response.text() : '';
-  return [...text.matchAll(/-->.*\n(\S+?)#xywh=(\d+),(\d+),(\d+),(\d+)/g)].map(([, file, x, y, w, h]) => ({
+  return [...text.matchAll(/(\S+) -->.*\n(\S+?)#xywh=(\d+),(\d+),(\d+),(\d+)/g)].map(([, start, file, x, y, w, h]) => ({
+    start: secondsOf(start) ?? 0,
     file: new URL(file, response.url),
     x: +x,
     y: +y,

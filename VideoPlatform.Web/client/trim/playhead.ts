@@ -1,53 +1,89 @@
-// Shows the player's position on the timeline, and previews the kept part. The player's times count from the served version's start.
+// The position in the file, and the preview. The player has the served version, which lacks what was trimmed or cut before.
 import { videoOfPage } from '../captions/page.ts';
+import type { Draft } from './draft.ts';
+import { clamp, fileTimeOf, type Span, versionTimeOf, within } from './edit.ts';
 
-/** A position that is further past the preview's end comes from a seek. */
-const maxOvershootSeconds = 1;
-
-/** The frame at the end is not kept. */
+/** The frame at an end is not kept. */
 export const lastFrameSeconds = 0.003;
 
-let stopAt: number | undefined;
-let frame = 0;
+/** A cut is skipped this early, because the next look at the player comes a frame of the screen later. */
+const aheadSeconds = 0.02;
 
-function partsOf(timeline: HTMLElement) {
-  const [start, end] = timeline.querySelectorAll('input');
-  return { start: start.valueAsNumber, end: end.valueAsNumber, length: Number(end.max), offset: Number(timeline.dataset.start) };
-}
+/** A paused player reports a position that differs by less than this from the one that it was given. */
+const seekErrorSeconds = 0.02;
 
-/** Runs for each frame while the video plays, because timeupdate comes only about four times a second. */
-export function followPlayer(): void {
-  cancelAnimationFrame(frame);
-  const timeline = document.querySelector<HTMLElement>('.trim-timeline');
-  const video = videoOfPage();
-  if (!timeline || !video) {
-    stopAt = undefined;
-    return;
+const mediaEvents = ['play', 'playing', 'pause', 'timeupdate', 'seeking', 'loadedmetadata'];
+
+/** Sends `change` when it moves, starts or stops. */
+export class Playhead extends EventTarget {
+  time: number;
+  skipsCuts = true;
+  #frame = 0;
+  #playable: Span[] = [];
+
+  constructor(
+    readonly served: Span[],
+    readonly draft: Draft,
+    readonly signal: AbortSignal,
+  ) {
+    super();
+    this.time = fileTimeOf(served, videoOfPage()?.currentTime || 0);
+    const plan = () => {
+      this.#playable = draft.kept.flatMap(part => within(served, part));
+    };
+    plan();
+    draft.addEventListener('change', plan);
+    for (const type of mediaEvents) document.addEventListener(type, () => this.#follow(type === 'play'), { capture: true, signal });
   }
-  if (stopAt !== undefined && video.currentTime >= stopAt) {
-    const end = stopAt;
-    stopAt = undefined;
-    if (video.currentTime < end + maxOvershootSeconds) {
-      video.pause();
-      video.currentTime = end;
-    }
-  }
-  const { length, offset } = partsOf(timeline);
-  timeline.style.setProperty('--playhead', `${Math.min(100, (100 * (offset + (video.currentTime || 0))) / length)}%`);
-  if (video.paused === false) frame = requestAnimationFrame(followPlayer);
-}
 
-document.addEventListener('click', ({ target }) => {
-  const timeline = document.querySelector<HTMLElement>('.trim-timeline');
-  const video = videoOfPage();
-  if (!timeline || !video?.play || !(target as Element).closest('[data-preview-trim]')) return;
-  const { start, end, offset } = partsOf(timeline);
-  const [from, to] = [Math.max(0, start - offset), end - offset - lastFrameSeconds];
-  if (to <= from) return;
-  video.currentTime = from;
-  stopAt = to;
-  video.scrollIntoView({ block: 'nearest' });
-  video.play().catch(() => undefined); // the player reports its own failures
-});
-document.addEventListener('pause', () => (stopAt = undefined), { capture: true });
-for (const type of ['playing', 'timeupdate', 'seeking']) document.addEventListener(type, followPlayer, { capture: true });
+  get isPlaying(): boolean {
+    return videoOfPage()?.paused === false;
+  }
+
+  /** The playhead can also stand in a part that the player does not have. The player then shows what follows that part. */
+  seek(time: number): void {
+    this.time = clamp(time, 0, this.draft.fileSeconds);
+    const video = videoOfPage();
+    if (video?.readyState) video.currentTime = versionTimeOf(this.served, this.time);
+    this.dispatchEvent(new Event('change'));
+  }
+
+  /** Shows the frame at a time. */
+  stopAt(time: number): void {
+    if (this.isPlaying) videoOfPage()?.pause();
+    this.seek(time);
+  }
+
+  play(from = this.time): void {
+    this.seek(from);
+    videoOfPage()
+      ?.play?.()
+      .catch(() => undefined); // the player reports its own failures
+  }
+
+  toggle(): void {
+    if (this.isPlaying) videoOfPage()?.pause();
+    else this.play();
+  }
+
+  /** Runs for each frame while the video plays, because timeupdate comes only about four times a second. */
+  #follow(hasStarted = false): void {
+    cancelAnimationFrame(this.#frame);
+    const video = videoOfPage();
+    if (!video?.readyState || this.signal.aborted) return;
+    const hasMoved = Math.abs(video.currentTime - versionTimeOf(this.served, this.time)) > seekErrorSeconds;
+    if (hasMoved || !video.paused) this.time = fileTimeOf(this.served, video.currentTime);
+    if (!video.paused && this.skipsCuts) this.#skip(video, hasStarted);
+    this.dispatchEvent(new Event('change'));
+    if (!video.paused) this.#frame = requestAnimationFrame(() => this.#follow());
+  }
+
+  #skip(video: HTMLVideoElement, hasStarted: boolean): void {
+    const soon = this.time + aheadSeconds * video.playbackRate;
+    const [next, last] = [this.#playable.find(part => part.end > soon), this.#playable.at(-1)];
+    if (next) {
+      if (versionTimeOf(this.served, next.start) > video.currentTime + aheadSeconds) this.seek(next.start);
+    } else if (hasStarted && last) this.seek(this.#playable[0].start);
+    else if (last?.end !== this.served.at(-1)?.end) this.stopAt(last ? last.end - lastFrameSeconds : this.time);
+  }
+}

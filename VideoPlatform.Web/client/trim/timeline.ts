@@ -1,90 +1,99 @@
-// The handles of a trim. They are range inputs over thumbnails, and follow the form's fields, which also work without them.
-import { cues } from '../storyboard.js';
-import { secondsOf } from '../time.ts';
-import { showDividedCues } from './divided.ts';
-import { followPlayer, lastFrameSeconds } from './playhead.ts';
-import { shortTimeOf } from './times.ts';
+// Draws the ruler, the cuts, the handles and the playhead, and scrolls and zooms the timeline.
+import { partOf } from '../captions/page.ts';
+import { t } from '../texts.js';
+import { clamp, type Span, within, without } from './edit.ts';
+import { type Editing, make, say } from './parts.ts';
+import { exactTimeOf, shortTimeOf } from './times.ts';
+import type { View } from './view.ts';
 
-const minSeconds = 0.5;
-const keySteps: Record<string, number> = { ArrowLeft: -0.1, ArrowDown: -0.1, ArrowRight: 0.1, ArrowUp: 0.1, PageDown: -5, PageUp: 5 };
+const tickPixels = 80;
 
-/** Fills the part that the served version shows. What is already cut off has no thumbnails. */
-async function drawFrames(strip: HTMLElement): Promise<void> {
-  const address = document.querySelector<HTMLTrackElement>('hls-video track[label=thumbnails]')?.src;
-  const tiles = address ? await cues(address) : [];
-  if (tiles.length === 0) return;
-  const sheet = Object.assign(new Image(), { src: tiles[0].file.href });
-  await sheet.decode();
-  const count = Math.max(1, Math.round((strip.clientWidth * tiles[0].h) / (strip.clientHeight * tiles[0].w)));
-  for (let i = 0; i < count; i++) {
-    const { x, y, w, h } = tiles[Math.floor(((i + 0.5) * tiles.length) / count)];
-    const frame = Object.assign(document.createElement('canvas'), { width: w, height: h });
-    frame.getContext('2d')?.drawImage(sheet, -x, -y);
-    strip.append(frame);
-  }
+/** The wheel's pixels that double the zoom. */
+const zoomPixels = 200;
+
+/** Returns an element that covers the visible part of a span. */
+export function bandsOf(view: View, spans: Span[], className: string): HTMLElement[] {
+  return within(spans, view).map(({ start, end }) => {
+    const band = make('div', className);
+    band.style.left = `${100 * view.shareOf(start)}%`;
+    band.style.width = `${(100 * (end - start)) / view.seconds}%`;
+    return band;
+  });
 }
 
-function start(): void {
-  const timeline = document.querySelector<HTMLElement>('.trim-timeline[hidden]');
-  const panel = timeline?.closest<HTMLElement>('[data-trim]');
-  if (!timeline || !panel) return;
-  const handles = [...timeline.querySelectorAll('input')];
-  const field = (side: number) => panel.querySelectorAll<HTMLInputElement>('.moment input')[side];
-  const [length, servedStart] = [Number(handles[0].max), Number(timeline.dataset.start)];
-  const place = (name: string, seconds: number) => timeline.style.setProperty(name, `${(100 * seconds) / length}%`);
-  let followed: string | undefined;
+export function timeline({ root, draft, playhead, view, signal }: Editing): void {
+  const [strip, ruler, bands, clock] = ['.trim-timeline', '.trim-ruler', '.trim-bands', '.trim-clock'].map(name => partOf(root, name));
+  const [startHandle, endHandle, head] = ['start', 'end', 'playhead'].map(name => partOf(root, `[data-slider=${name}]`));
+  const scroll = partOf<HTMLInputElement>(root, '.trim-scroll');
+  const file = [{ start: 0, end: view.fileSeconds }];
+  let lastTime = playhead.time;
 
-  /** Reads a field as the server does: an untouched time is exact, and so is the end of the file. */
-  function secondsAt(side: number): number {
-    const { value, defaultValue, dataset } = field(side);
-    if (value === defaultValue && dataset.exact) return Number(dataset.exact);
-    return side && value === shortTimeOf(length) ? length : (secondsOf(value) ?? side * length);
+  /** A slider outside the view is invisible, but can get the focus, which brings it into view. */
+  function place(slider: HTMLElement, time: number, isRead = true): void {
+    slider.style.left = `${100 * clamp(view.shareOf(time), 0, 1)}%`;
+    slider.classList.toggle('outside', !view.has(time));
+    if (!isRead) return;
+    slider.setAttribute('aria-valuenow', time.toFixed(3));
+    const isCut = slider === head && !draft.kept.some(part => part.start <= time && time <= part.end);
+    slider.setAttribute('aria-valuetext', isCut ? t('{0}, cut out', shortTimeOf(time)) : shortTimeOf(time));
   }
 
-  function follow(): void {
-    if (!timeline?.isConnected) return;
-    const times = `${secondsAt(0)} ${secondsAt(1)}`;
-    if (times === followed) return;
-    followed = times;
-    for (const [side, handle] of handles.entries()) {
-      handle.valueAsNumber = secondsAt(side);
-      handle.setAttribute('aria-valuetext', shortTimeOf(handle.valueAsNumber));
-      place(side ? '--end' : '--start', handle.valueAsNumber);
-    }
-    showDividedCues(handles[0].valueAsNumber, handles[1].valueAsNumber < length ? handles[1].valueAsNumber : undefined);
+  function drawPlayhead(): void {
+    place(head, playhead.time, !playhead.isPlaying); // a screen reader would talk over the video
+    say(clock, (playhead.isPlaying || view.seconds > 10 ? shortTimeOf : exactTimeOf)(playhead.time));
   }
 
-  function move(side: number, wanted: number): void {
-    const [earliestEnd, latestStart] = [handles[0].valueAsNumber + minSeconds, handles[1].valueAsNumber - minSeconds];
-    const [min, max] = side ? [Math.ceil(earliestEnd * 10) / 10, length] : [0, Math.floor(latestStart * 10) / 10];
-    field(side).value = shortTimeOf(Math.max(0, Math.min(max, Math.max(min, wanted))));
-    const seconds = secondsAt(side);
-    handles[side].valueAsNumber = seconds;
-    field(side).dispatchEvent(new Event('input', { bubbles: true }));
-    follow();
-    const video = document.querySelector<HTMLVideoElement>('hls-video');
-    if (!video?.readyState) return;
-    video.pause();
-    video.currentTime = Math.max(0, seconds - servedStart - side * lastFrameSeconds);
+  function drawEdit(): void {
+    bands.replaceChildren(
+      ...bandsOf(view, without(file, playhead.served), 'trim-missing'),
+      ...bandsOf(view, without(file, [draft.edit]), 'trim-off'),
+      ...bandsOf(view, draft.edit.cuts, 'trim-cut'),
+    );
+    place(startHandle, draft.edit.start);
+    place(endHandle, draft.edit.end);
+    drawPlayhead();
   }
 
-  for (const [side, handle] of handles.entries()) {
-    handle.addEventListener('input', () => move(side, handle.valueAsNumber));
-    handle.addEventListener('keydown', event => {
-      if (!keySteps[event.key] || event.altKey) return;
-      event.preventDefault(); // the browser's step is a hundredth of the video
-      move(side, handle.valueAsNumber + keySteps[event.key]);
+  function drawView(): void {
+    const ticks = view.ticks(strip.clientWidth / tickPixels).map(time => {
+      const tick = make('span', '', shortTimeOf(time));
+      tick.style.left = `${100 * view.shareOf(time)}%`;
+      return tick;
     });
+    ruler.replaceChildren(...ticks);
+    Object.assign(scroll, { disabled: view.isWhole, max: view.fileSeconds - view.seconds, value: view.start });
+    scroll.style.setProperty('--share', `${(100 * view.seconds) / view.fileSeconds}%`);
+    scroll.setAttribute('aria-valuetext', t('{0} to {1}', shortTimeOf(view.start), shortTimeOf(view.end)));
+    drawEdit();
   }
-  panel.addEventListener('change', follow);
-  addEventListener('refreshed', follow);
-  place('--served-start', servedStart);
-  place('--served-end', Number(timeline.dataset.end));
-  timeline.hidden = false;
-  follow();
-  followPlayer();
-  drawFrames(timeline.firstElementChild as HTMLElement).catch(() => undefined); // the handles work without thumbnails
-}
 
-addEventListener('refreshed', start);
-start();
+  function onWheel(event: WheelEvent): void {
+    const sideways = event.shiftKey ? event.deltaX || event.deltaY : Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : 0;
+    if (!event.ctrlKey && (!sideways || view.isWhole)) return;
+    event.preventDefault();
+    const { left, width } = strip.getBoundingClientRect();
+    if (event.ctrlKey) view.zoom(2 ** (-event.deltaY / zoomPixels), view.start + (view.seconds * (event.clientX - left)) / width);
+    else view.moveTo(view.start + (view.seconds * sideways) / width);
+  }
+
+  playhead.addEventListener('change', () => {
+    // Playback does not take the view from a visitor who has scrolled elsewhere.
+    if (playhead.time !== lastTime && (view.has(lastTime) || !playhead.isPlaying)) view.reveal(playhead.time);
+    lastTime = playhead.time;
+    drawPlayhead();
+  });
+  draft.addEventListener('change', drawEdit);
+  view.addEventListener('change', drawView);
+  strip.addEventListener('wheel', onWheel, { passive: false });
+  scroll.oninput = () => view.moveTo(scroll.valueAsNumber);
+  scroll.onkeydown = event => {
+    const pages = { ArrowLeft: -0.25, ArrowDown: -0.25, ArrowRight: 0.25, ArrowUp: 0.25, PageDown: -1, PageUp: 1 }[event.key];
+    if (!pages || event.altKey) return;
+    event.preventDefault(); // the browser's step is a hundredth of the file
+    view.moveTo(view.start + pages * view.seconds);
+  };
+  const sizes = new ResizeObserver(() => view.dispatchEvent(new Event('change')));
+  sizes.observe(strip);
+  signal.addEventListener('abort', () => sizes.disconnect());
+  drawView();
+}

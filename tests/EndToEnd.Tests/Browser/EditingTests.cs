@@ -53,7 +53,7 @@ public sealed class EditingTests(Platform platform)
 
         await owner.TypeAsync(page.Locator("[name=start]"), "0:01");
         await owner.TypeAsync(page.Locator("[name=end]"), "4");
-        await owner.PressAsync("Trim");
+        await owner.PressAsync("Save changes");
         await owner.VideoAsync("Math.round(video.duration) === 3");
         var image = await Sources.ClipAsync("edit-poster", "png", Sources.Picture("1", 1, ",noise=alls=50", "1000x1000"), "", "-update 1");
         await page.GetByLabel("Upload an image").SetInputFilesAsync(image); // above the gateway's default limit of 1 MiB
@@ -85,12 +85,12 @@ public sealed class EditingTests(Platform platform)
         var page = owner.Page;
         await page.GotoAsync($"/videos/{video}?tab=edit");
         await owner.VideoAsync("video.duration > 19");
-        await page.Locator(".trim-frames canvas").First.ScrollIntoViewIfNeededAsync();
+        await page.Locator(".trim-frames[data-drawn]").ScrollIntoViewIfNeededAsync();
 
         var strip = (await page.Locator(".trim-timeline").BoundingBoxAsync())!;
-        await page.Mouse.MoveAsync(strip.X - 12, strip.Y + 20);
+        await page.Mouse.MoveAsync(strip.X - 12, strip.Y + 60);
         await page.Mouse.DownAsync();
-        await page.Mouse.MoveAsync(strip.X - 12 + (strip.Width / 4), strip.Y + 20);
+        await page.Mouse.MoveAsync(strip.X - 12 + (strip.Width / 4), strip.Y + 60);
         await page.Mouse.UpAsync();
         await owner.VideoAsync("Math.abs(video.currentTime - 5) < 0.2");
         await page.GetByText("so it is hidden: Thank you, <Quixotina>.").WaitForAsync();
@@ -98,14 +98,14 @@ public sealed class EditingTests(Platform platform)
         await owner.PressAsync("Preview");
         await owner.VideoAsync("!video.paused && video.currentTime < 14");
         await owner.VideoAsync("video.paused && Math.abs(video.currentTime - 15) < 0.2");
-        var playhead = (await page.Locator(".trim-playhead").BoundingBoxAsync())!;
-        Assert.InRange((playhead.X - strip.X) / strip.Width, 0.73f, 0.77f);
+        var playhead = (await page.Locator("[data-slider=playhead]").BoundingBoxAsync())!;
+        Assert.InRange((playhead.X + (playhead.Width / 2) - strip.X) / strip.Width, 0.73f, 0.77f);
         await page.GetByLabel("Remove older versions").CheckAsync();
-        await owner.PressAsync("Trim");
+        await owner.PressAsync("Save changes");
 
         await owner.VideoAsync("Math.round(video.duration) === 10");
         await page.Locator(".versions [data-key='1']").WaitForAsync(new() { State = WaitForSelectorState.Detached });
-        await page.Locator(".trim-timeline:not([data-start='0']) canvas").First.WaitForAsync();
+        await page.Locator(".trim-editor:not([data-start='0']) [data-drawn]").WaitForAsync();
         Assert.Empty(owner.Errors);
     }
 

@@ -19,6 +19,7 @@ public sealed class TwoTabsTests(Platform platform)
     private const string Reveal = """
         form => {
             form.closest('details')?.setAttribute('open', '');
+            form.querySelector('details')?.setAttribute('open', '');
             form.closest('dialog:not([open])')?.showModal();
         }
         """;
