@@ -16,7 +16,7 @@ internal sealed class ModelFile
     public int? PosterAt { get; set; }
 }
 
-/// <summary>A version as docs/using/editing.md describes it. It shares no code with the platform.</summary>
+/// <summary>A version as docs/integrating/editing.md describes it. It shares no code with the platform.</summary>
 internal sealed record EditModel(ModelFile File, int Start = 0, int End = 12)
 {
     public bool HasPoster => File.PosterAt >= Start && File.PosterAt < End;
