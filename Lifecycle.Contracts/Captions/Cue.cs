@@ -22,13 +22,11 @@ public static class CueTimes
     /// <summary>A cue that keeps this many milliseconds is shown, however long it was.</summary>
     private const int MinRemainder = 3000;
 
-    /// <summary>Whether a cut lies within the cue.</summary>
-    public static bool IsDividedBy(this Cue cue, SourceRange range) =>
-        RemainderOf(cue, range) is > 0 and var rest && rest < cue.End - cue.Start;
+    /// <summary>Whether the version shows only a part of the cue's time.</summary>
+    public static bool IsDividedBy(this Cue cue, SourceRange range) => IsDivided(cue, InMilliseconds(range));
 
     /// <summary>A cue outlasts its speech, so one that has lost most of its time says what was cut off.</summary>
-    public static bool IsShownIn(this Cue cue, SourceRange range) =>
-        RemainderOf(cue, range) >= Math.Min(MinRemainder, (cue.End - cue.Start) / 2.0);
+    public static bool IsShownIn(this Cue cue, SourceRange range) => IsShown(cue, InMilliseconds(range));
 
     public static IEnumerable<Cue> Within(this IEnumerable<Cue> cues, int start, int end) =>
         cues.Select(cue => cue with { Start = Math.Max(cue.Start, start), End = Math.Min(cue.End, end) }).Where(cue => cue.Start < cue.End);
@@ -36,37 +34,81 @@ public static class CueTimes
     public static IEnumerable<Cue> Shifted(this IEnumerable<Cue> cues, int milliseconds) =>
         cues.Select(cue => cue with { Start = cue.Start + milliseconds, End = cue.End + milliseconds });
 
+    /// <summary>Converts stored cues to the version's times. Equal ones that meet at a join become one.</summary>
     /// <param name="seconds">The version's duration, or <see langword="null"/> to keep cues after the end of the source.</param>
-    public static IEnumerable<Cue> ShownIn(this IEnumerable<Cue> stored, SourceRange range, double? seconds = null) =>
-        stored
-            .Where(cue => cue.IsShownIn(range))
-            .Within(0, EndOf(range.End))
-            .Shifted(-Cue.MillisecondsOf(range.Start))
-            .Within(0, EndOf(seconds));
+    public static IEnumerable<Cue> ShownIn(this IEnumerable<Cue> stored, SourceRange range, double? seconds = null)
+    {
+        var times = InMilliseconds(range);
+        var joins = times.Parts().Skip(1).Select(part => (int)part.Position).ToHashSet();
+        List<Cue> shown = [];
+        Dictionary<(int End, string Text, string Settings), int> atJoins = [];
+        foreach (var cue in stored.Where(cue => IsShown(cue, times)).Select(cue => Moved(cue, times)))
+        {
+            if (atJoins.Remove((cue.Start, cue.Text, cue.Settings), out var index))
+            {
+                shown[index] = shown[index] with { End = cue.End };
+            }
+            else
+            {
+                index = shown.Count;
+                shown.Add(cue);
+            }
 
-    /// <summary>Replaces what a version shows. Cues that were trimmed off stay, so that undoing the trim restores them.</summary>
+            if (joins.Contains(cue.End))
+            {
+                atJoins[(cue.End, cue.Text, cue.Settings)] = index;
+            }
+        }
+
+        return shown.Within(0, seconds is { } end ? Cue.MillisecondsOf(end) : int.MaxValue);
+    }
+
+    /// <summary>Converts a version's cues to source time. One across a join becomes two, because a long cut would hide it.</summary>
+    public static IEnumerable<Cue> InSourceOf(this IEnumerable<Cue> shown, SourceRange range)
+    {
+        var parts = InMilliseconds(range).Parts();
+        return from cue in shown
+            from part in parts
+            let start = (int)Math.Max(part.Start, cue.Start + part.Skipped)
+            let end = (int)Math.Min(part.End, cue.End + part.Skipped)
+            where start < end
+            select cue with
+            {
+                Start = start,
+                End = end,
+            };
+    }
+
+    /// <summary>Replaces what a version shows. Cues that were trimmed off or cut stay, so that undoing the edit restores them.</summary>
     public static IEnumerable<Cue> Replacing(this IEnumerable<Cue> shown, IReadOnlyList<Cue> stored, SourceRange range)
     {
-        var (start, end) = (Cue.MillisecondsOf(range.Start), EndOf(range.End));
-        List<Cue> wanted = [.. shown.Shifted(start).Within(start, end)];
+        var times = InMilliseconds(range);
+        var parts = times.Parts();
+        List<Cue> wanted = [.. shown.Within(0, (int)times.SecondsOf(int.MaxValue))];
         var sent = wanted.ToHashSet();
         // A divided cue stays whole, unless the part that is shown was changed.
-        var stays = stored.ToLookup(cue =>
-            !cue.IsShownIn(range) || (cue.IsDividedBy(range) && sent.IsSupersetOf(Within([cue], start, end)))
-        );
-        var unchanged = stays[true].Where(cue => cue.IsShownIn(range)).Within(start, end).ToHashSet();
+        var stays = stored.ToLookup(cue => !IsShown(cue, times) || (IsDivided(cue, times) && sent.Contains(Moved(cue, times))));
+        var unchanged = stays[true].Where(cue => IsShown(cue, times)).Select(cue => Moved(cue, times)).ToHashSet();
+        var changed = stays[false].Where(cue => IsDivided(cue, times)).ToList();
+        var hidden = parts.Select(part => part.End).Prepend(0).Zip(parts.Select(part => part.Start).Append(int.MaxValue));
         Cue[] cues =
         [
             .. stays[true],
-            .. stays[false].Within(0, start),
-            .. wanted.Where(cue => !unchanged.Contains(cue)),
-            .. stays[false].Within(end, int.MaxValue),
+            .. hidden.SelectMany(gap => changed.Within((int)Math.Min(gap.First, int.MaxValue), (int)gap.Second)),
+            .. wanted.Where(cue => !unchanged.Contains(cue)).InSourceOf(range),
         ];
         return cues.OrderBy(cue => cue.Start);
     }
 
-    private static int RemainderOf(Cue cue, SourceRange range) =>
-        Math.Min(cue.End, EndOf(range.End)) - Math.Max(cue.Start, Cue.MillisecondsOf(range.Start));
+    private static SourceRange InMilliseconds(SourceRange range) => range.InUnits(1000);
 
-    private static int EndOf(double? seconds) => seconds is { } end ? Cue.MillisecondsOf(end) : int.MaxValue;
+    private static Cue Moved(Cue cue, SourceRange times) =>
+        times.Clip(cue.Start, cue.End) is var (start, end) ? cue with { Start = (int)start, End = (int)end } : cue with { End = cue.Start };
+
+    private static bool IsDivided(Cue cue, SourceRange times) => RemainderOf(cue, times) is > 0 and var rest && rest < cue.End - cue.Start;
+
+    private static bool IsShown(Cue cue, SourceRange times) =>
+        RemainderOf(cue, times) is > 0 and var rest && rest >= Math.Min(MinRemainder, (cue.End - cue.Start) / 2.0);
+
+    private static double RemainderOf(Cue cue, SourceRange times) => times.Clip(cue.Start, cue.End) is var (start, end) ? end - start : 0;
 }

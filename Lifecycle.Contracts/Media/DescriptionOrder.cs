@@ -13,7 +13,7 @@ public sealed record DescriptionOrder(
     double SourceSeconds
 )
 {
-    public double SecondsOf(SourceRange range) => (range.End ?? SourceSeconds) - range.Start;
+    public double SecondsOf(SourceRange range) => range.SecondsOf(SourceSeconds);
 }
 
 /// <param name="Range">The part of the video's file that it describes.</param>

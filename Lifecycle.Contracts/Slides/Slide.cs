@@ -23,7 +23,8 @@ public sealed record Slide(double Start, double Complete, double End, string Tex
     public string Heading => Text.Split('\n')[0];
 
     /// <returns>Its position in a version, or <see langword="null"/> if a trim has cut off some of what it shows.</returns>
-    public double? StartIn(SourceRange range) => range.Clip(Complete, End) is null ? null : Math.Round(Math.Max(0, Start - range.Start), 3);
+    public double? StartIn(SourceRange range) =>
+        range.Clip(Complete, End) is null ? null : Math.Round(Math.Max(0, range.PositionOf(Start)), 3);
 
     /// <summary>Joins the next slide to this one, if it has the same heading and only adds or removes text.</summary>
     /// <returns><see langword="null"/> for another slide. <c>IsNext</c> says whose picture has the result's text.</returns>

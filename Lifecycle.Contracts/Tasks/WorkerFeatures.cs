@@ -15,5 +15,8 @@ public static class WorkerFeatures
     /// <summary>Encodes only the frames that change, and repeats them.</summary>
     public const string StillFrames = "feature:still-frames";
 
-    public static IReadOnlyList<string> All { get; } = [FittedFrames, AudioCorrection, StillFrames];
+    /// <summary>Leaves out a job's cuts. The trigger <c>need_cuts</c> asks for it.</summary>
+    public const string Cuts = "feature:cuts";
+
+    public static IReadOnlyList<string> All { get; } = [FittedFrames, AudioCorrection, StillFrames, Cuts];
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Lifecycle.Contracts.Captions;
+using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Captions;
 using Processing.Worker.Tasks;
 using VideoPlatform.Captions;
@@ -68,14 +69,15 @@ internal sealed class SubtitlesTask(CaptionJobs jobs, CaptionInputs inputs, Sour
         CancellationToken ct
     )
     {
+        var range = SourceRange.Whole;
         if ((track.Stream ?? subtitles.VideoStream) is null && work.Catalogue.Video is [.., var smallest])
         {
             await inputs.DownloadAsync(decoder.RenditionPath, smallest, smallest.Segments, ct);
-            (path, subtitles) = (decoder.RenditionPath, new("mov", -work.Range.Start, [track]) { VideoStream = 0 });
+            (path, subtitles, range) = (decoder.RenditionPath, new("mov", 0, [track]) { VideoStream = 0 }, work.Range);
         }
 
         var channels = await decoder.ReadAsync(path, subtitles, track, TimeSpan.FromSeconds(work.Catalogue.DurationSeconds), ct);
-        return [.. channels.Select(cues => cues.Within(0, int.MaxValue).ToArray())];
+        return [.. channels.Select(cues => cues.InSourceOf(range).ToArray())];
     }
 
     /// <summary>Further tracks of a language, such as one for the hard of hearing, get a private-use tag: <c>en-x-2</c>.</summary>

@@ -29,8 +29,9 @@ internal sealed class TranscribeTask(
 
         var language = LanguageTags.PrimaryOf(work.Language);
         var track = tracks.FirstOrDefault(each => LanguageTags.PrimaryOf(each.Language) == language) ?? first;
-        var (trimmed, total) = (Cue.MillisecondsOf(work.Range.Start), TimesOf(track, track.Segments[^1]).End);
-        var start = trimmed < work.DoneFrom ? 0 : Math.Max(0, work.DoneUntil - trimmed); // again, if an earlier part has returned
+        var (shown, total) = (work.Range.InUnits(1000), TimesOf(track, track.Segments[^1]).End);
+        // It begins again if an earlier part has returned.
+        var start = shown.ToSource(0) < work.DoneFrom ? 0 : (int)Math.Max(0, shown.PositionOf(work.DoneUntil));
         if (start >= total)
         {
             return await FinishAsync(task, work, ct);
@@ -52,8 +53,8 @@ internal sealed class TranscribeTask(
                 ? outcomes.CompletePieceAsync(
                     task,
                     work is { IsUnasked: true, Language: LanguageTags.Unknown } && cues.Count > 0 ? heard ?? work.Language : work.Language,
-                    [.. cues.Shifted(trimmed + start)],
-                    (trimmed + start, trimmed + end),
+                    [.. cues.Shifted(start).InSourceOf(work.Range)],
+                    ((int)shown.ToSource(start), (int)shown.ToSource(end)),
                     (double)end / total,
                     ct
                 )

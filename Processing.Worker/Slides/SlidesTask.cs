@@ -34,9 +34,9 @@ internal sealed class SlidesTask(
             return await outcomes.CompleteJobAsync(task, ct);
         }
 
-        var (small, offset) = (tracks[^1], work.Range.Start);
+        var (small, range) = (tracks[^1], work.Range);
         var total = EndOf(small, small.Segments[^1]);
-        var start = Math.Max(0, double.Parse(task.EarlierOutput ?? "0", CultureInfo.InvariantCulture) - offset);
+        var start = Math.Max(0, range.PositionOf(double.Parse(task.EarlierOutput ?? "0", CultureInfo.InvariantCulture)));
         if (start >= total - RoundingSeconds)
         {
             return await outcomes.CompleteJobAsync(task, ct);
@@ -54,7 +54,7 @@ internal sealed class SlidesTask(
             var (text, picture) = await ReadAsync(context, large, TimeOf(still.Best), still.Moving, languages);
             if (text is not null && picture.Length <= Slide.MaxPictureBytes)
             {
-                Slide slide = new(offset + TimeOf(still.Start), offset + TimeOf(still.Best), offset + TimeOf(still.End - 1), text);
+                Slide slide = new(SourceTimeOf(still.Start), SourceTimeOf(still.Best), SourceTimeOf(still.End - 1), text);
                 Add(slides, new(slide, picture));
             }
 
@@ -63,9 +63,11 @@ internal sealed class SlidesTask(
 
         var isUnchanged = last is not null && slides[0].Slide == last.Slide;
         Guid? continued = last is null || isUnchanged ? null : lastId;
-        return await outcomes.CompleteSlidesAsync(task, continued, slides[(isUnchanged ? 1 : 0)..], offset + end, end / total, ct);
+        return await outcomes.CompleteSlidesAsync(task, continued, slides[(isUnchanged ? 1 : 0)..], range.ToSource(end), end / total, ct);
 
         double TimeOf(int frame) => origin + ((double)frame / SlideDetector.FramesPerSecond);
+
+        double SourceTimeOf(int frame) => range.ToSource(TimeOf(frame));
     }
 
     private static void Add(List<PicturedSlide> slides, PicturedSlide next)

@@ -19,6 +19,9 @@ public sealed partial class FrameReuse(
     ILogger<FrameReuse> logger
 )
 {
+    /// <summary>Each cut of reused frames can move the audio after it by 12 ms. The source puts it in step again.</summary>
+    private const int MaxCutGenerations = 4;
+
     /// <returns><see langword="null"/> if the version must be encoded.</returns>
     public async Task<RunEnd?> TryAsync(TaskContext context)
     {
@@ -29,6 +32,13 @@ public sealed partial class FrameReuse(
         }
 
         RewriteOrder order = new(FinalizeTask.Read(documents), range.PartOf(task.Range), task.Version, options.Preset);
+        var media = JsonNode.Parse(documents.Media)!;
+        if (order.Part.Cuts.Count > 0 && (int)(media["cutGenerations"] = ((int?)media["cutGenerations"] ?? 0) + 1) > MaxCutGenerations)
+        {
+            Log.Refused(logger, task.Version, task.VideoId, $"Its frames have been cut {MaxCutGenerations} times already.");
+            return null;
+        }
+
         FinalizedMedia version;
         try
         {
@@ -46,11 +56,10 @@ public sealed partial class FrameReuse(
             return null;
         }
 
-        var media = JsonNode.Parse(documents.Media)!;
         if (order.Part != SourceRange.Whole)
         {
             var whole = (double)(media["untrimmedSeconds"] ??= order.Old.Catalogue.DurationSeconds);
-            media["durationSeconds"] = Math.Round((task.Range.End ?? whole) - task.Range.Start, 6);
+            media["durationSeconds"] = Math.Round(task.Range.SecondsOf(whole), 6);
         }
 
         if (task.AudioCorrection is { } correction)

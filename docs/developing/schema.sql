@@ -25,6 +25,7 @@ begin
     if array(select regexp_matches(new.description, '\d+(?::\d\d)+', 'g'))
         <> array(select regexp_matches(old.description, '\d+(?::\d\d)+', 'g')) then
         new.description_start := coalesce((select range_start from video_versions where video_id = new.id and version = new.version), 0);
+        new.description_cuts := coalesce((select range_cuts from video_versions where video_id = new.id and version = new.version), '{}');
         update video_sources set description_start = null where video_id = new.id;
     end if;
     return new;
@@ -108,8 +109,13 @@ CREATE OR REPLACE FUNCTION public.finishes_served(video uuid, file text, played 
 AS $function$
     select exists (
         select from videos v join video_versions p on p.video_id = v.id and p.version = v.version
-        where v.id = video and v.version > 1 and coalesce(p.source_key, '') = file and finishes(played, int4multirange(int4range(
-            (1000 * p.range_start)::int, (1000 * (p.range_start + coalesce((p.media ->> 'durationSeconds')::float8, 0)))::int))))
+        where v.id = video and v.version > 1 and coalesce(p.source_key, '') = file and finishes(played, case
+            when p.range_cuts = '{}' then int4multirange(int4range(
+                (1000 * p.range_start)::int, (1000 * (p.range_start + coalesce((p.media ->> 'durationSeconds')::float8, 0)))::int))
+            else (
+                select range_agg(int4range((1000 * lower(part))::int, (1000 * upper(part))::int)) from unnest(shown_seconds(
+                    p.range_start, coalesce(p.range_end, (p.media ->> 'untrimmedSeconds')::float8, p.range_start), p.range_cuts)) part)
+            end))
 $function$;
 
 CREATE OR REPLACE FUNCTION public.follow_video_usage()
@@ -442,6 +448,17 @@ begin
     return new;
 end $function$;
 
+CREATE OR REPLACE FUNCTION public.need_cuts()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    if exists (select from jobs where id = new.job_id and range_cuts <> '{}') then
+        new.needs := new.needs || 'feature:cuts'::text;
+    end if;
+    return new;
+end $function$;
+
 CREATE OR REPLACE FUNCTION public.note_missing_copy()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -517,6 +534,15 @@ begin
         insert into trashed_rows select $1, $2, %s::uuid, to_jsonb(removed) from removed', source, condition, user_column)
     using entry, source;
 end $function$;
+
+CREATE OR REPLACE FUNCTION public.shown_seconds(range_start double precision, range_end double precision, cuts double precision[])
+ RETURNS nummultirange
+ LANGUAGE sql
+ IMMUTABLE PARALLEL SAFE
+AS $function$
+    select nummultirange(numrange(range_start::numeric, range_end::numeric)) - coalesce(
+        (select range_agg(numrange(cuts[i]::numeric, cuts[i + 1]::numeric)) from generate_series(1, cardinality(cuts), 2) i), '{}')
+$function$;
 
 CREATE OR REPLACE FUNCTION public.suspect_copies()
  RETURNS trigger
@@ -708,6 +734,7 @@ create table audio_descriptions (
     range_end double precision,
     job_id uuid,
     created_at timestamp with time zone not null default now(),
+    range_cuts double precision[] not null default '{}'::double precision[],
     PRIMARY KEY (id),
     UNIQUE (job_id),
     CHECK ((sha256 IS NULL) = (state = 'receiving'::text)),
@@ -1027,6 +1054,7 @@ create table jobs (
     removes_older boolean not null default false,
     base_version integer,
     audio_correction jsonb,
+    range_cuts double precision[] not null default '{}'::double precision[],
     PRIMARY KEY (id),
     CHECK (priority >= 0 AND priority <= 10),
     CHECK (state = ANY (ARRAY['pending'::text, 'queued'::text, 'processing'::text, 'paused'::text, 'completed'::text, 'failed'::text, 'cancelled'::text]))
@@ -1758,6 +1786,7 @@ CREATE INDEX tasks_video ON tasks USING btree (video_id);
 CREATE INDEX tasks_waiting ON tasks USING btree (job_id) WHERE kind = 'finalize'::text AND state = 'waiting'::text;
 CREATE INDEX tasks_wanted ON tasks USING btree (owner) WHERE state = 'runnable'::text AND wanted_at IS NOT NULL;
 CREATE TRIGGER need_audio_correction BEFORE INSERT ON tasks FOR EACH ROW EXECUTE FUNCTION need_audio_correction();
+CREATE TRIGGER need_cuts BEFORE INSERT ON tasks FOR EACH ROW EXECUTE FUNCTION need_cuts();
 CREATE TRIGGER totals BEFORE DELETE ON tasks FOR EACH ROW WHEN (old.kind = 'finalize'::text) EXECUTE FUNCTION total_deleted_task();
 
 create table totals (
@@ -1937,7 +1966,8 @@ create table video_sources (
     description_start double precision,
     poster jsonb,
     poster_at double precision,
-    deleted_captions text[] not null default '{}'::text[]
+    deleted_captions text[] not null default '{}'::text[],
+    description_cuts double precision[] not null default '{}'::double precision[]
 );
 CREATE TRIGGER forget_slides AFTER DELETE ON video_sources FOR EACH ROW EXECUTE FUNCTION forget_slides('video_id');
 CREATE UNIQUE INDEX video_sources_key ON video_sources USING btree (video_id, COALESCE(source_key, ''::text));
@@ -1981,6 +2011,7 @@ create table video_versions (
     replaced_at timestamp with time zone,
     audience text,
     audio_correction jsonb,
+    range_cuts double precision[] not null default '{}'::double precision[],
     PRIMARY KEY (video_id, version)
 );
 CREATE INDEX video_versions_kept ON video_versions USING btree (played_until) WHERE played_until IS NOT NULL;
@@ -2052,6 +2083,7 @@ create table videos (
     hold_reason text,
     hold_review_on date,
     hold_owner_id uuid,
+    description_cuts double precision[] not null default '{}'::double precision[],
     PRIMARY KEY (id),
     CHECK (privacy = ANY (ARRAY['public'::text, 'unlisted'::text, 'internal'::text, 'private'::text])),
     CHECK (state = ANY (ARRAY['UPLOADING'::text, 'COMPLETING'::text, 'ABORTING'::text, 'UPLOADED'::text, 'PROCESSING'::text, 'READY'::text, 'FAILED'::text, 'DELETED'::text])),

@@ -16,6 +16,7 @@ internal sealed class AvcSplicer
 
     /// <summary>Neighbouring IDR frames must differ in this id. Encoders count from 0, and the largest is 65535.</summary>
     private const int FirstIdrId = 60_000;
+    private const int IdrIds = 4999;
 
     private readonly SequenceParameters _track;
     private readonly SequenceParameters _encoded;
@@ -62,7 +63,7 @@ internal sealed class AvcSplicer
         if ((unit[0] & 31) == NalUnits.IdrSlice)
         {
             old.ReadGolomb();
-            written.WriteGolomb(FirstIdrId + (group % 2));
+            written.WriteGolomb(FirstIdrId + (group % IdrIds));
         }
 
         old.Read(_encoded.OrderBits);

@@ -36,6 +36,19 @@ internal static class NalUnits
         return [.. slices];
     }
 
+    /// <summary>Whether an H.264 sample is an IDR frame. Other key frames continue the numbering of those before them.</summary>
+    public static bool IsIdr(ReadOnlySpan<byte> sample)
+    {
+        while (sample.Length > sizeof(uint) && TryTake(ref sample, sizeof(uint), out var unit))
+        {
+            if (!unit.IsEmpty && (unit[0] & 31) is Slice or IdrSlice)
+            {
+                return (unit[0] & 31) == IdrSlice;
+            }
+        }
+        return false;
+    }
+
     public static byte[] Sized(byte[] unit) => [.. Box.Fields((uint)unit.Length), .. unit];
 
     /// <summary>Removes the next unit from a sample that is longer than <paramref name="lengthBytes"/>.</summary>

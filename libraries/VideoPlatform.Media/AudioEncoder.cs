@@ -181,7 +181,7 @@ public sealed class AudioEncoder(FfmpegRunner ffmpeg)
         {
             Niceness = plan.HasOpening && range.FirstSegment == 0 ? NicenessBesideOpening : command.Niceness,
             // ffmpeg reports no progress while it decodes what a trim skips, which takes less than a tenth of its length.
-            StallTimeout = TimeSpan.FromSeconds(plan.Settings.StallTimeoutSeconds + (plan.Settings.Range.Start / 10)),
+            StallTimeout = command.StallTimeout + TimeSpan.FromSeconds(plan.Settings.Range.ToSource(0) / 10),
         };
     }
 

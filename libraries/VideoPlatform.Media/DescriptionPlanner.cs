@@ -21,7 +21,7 @@ public static class DescriptionPlanner
         var seconds = TrackOf(file).EndSeconds;
         var trim = order.MadeFor.End >= order.SourceSeconds ? order.MadeFor with { End = null } : order.MadeFor;
         var (range, other) = Distance(trim) <= Distance(SourceRange.Whole) ? (trim, SourceRange.Whole) : (SourceRange.Whole, trim);
-        var isAmbiguous = trim.Start > 0 && Distance(other) <= ToleranceSeconds;
+        var isAmbiguous = trim.Parts() is not [{ Start: 0 }] && Distance(other) <= ToleranceSeconds;
         var expected = order.SecondsOf(trim);
         return Distance(range) <= (isAmbiguous ? AmbiguousToleranceSeconds : ToleranceSeconds)
             ? range
@@ -39,8 +39,8 @@ public static class DescriptionPlanner
         var (version, own) = (order.Version, TrackOf(file));
         var (channels, rate) = version.Audio is [var main, ..] ? (main.Channels, main.Timescale) : (own.Channels, own.SampleRate);
         var top = version.Video is [var first, ..] ? first : null;
-        var start = order.Shown.Start - range.Start;
-        var end = start + version.DurationSeconds;
+        var part = range.PartOf(order.Shown);
+        var end = part.ToSource(version.DurationSeconds);
         var isKnown = order.Language.Split('-')[0] != LanguageTags.Unknown;
         var track = own with
         {
@@ -54,7 +54,11 @@ public static class DescriptionPlanner
             Kbps = file.Settings.AudioKbps * channels / 2,
             Priming = (int)AudioPart.SampleAt(top?.Delay ?? 0, rate),
         };
-        var settings = file.Settings with { Range = new(start, end), SegmentStarts = top?.Segments.Select(each => each.Start).ToList() };
+        var settings = file.Settings with
+        {
+            Range = part with { End = end },
+            SegmentStarts = top?.Segments.Select(each => each.Start).ToList(),
+        };
         return TrimPlanner.Plan(
             file with
             {

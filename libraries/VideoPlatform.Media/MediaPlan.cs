@@ -275,7 +275,28 @@ public sealed record PictureFormat(
 }
 
 /// <summary>The times of the first and the last frame that a trim keeps, in source ticks.</summary>
-public sealed record KeptFrames(long First, long Last);
+public sealed record KeptFrames(long First, long Last)
+{
+    /// <summary>Set if there are cuts between them. All other times of the plan are then on a clock without the cuts.</summary>
+    public IReadOnlyList<KeptRun>? Runs { get; init; }
+
+    /// <summary>Converts a frame's time in the plan to that in the source.</summary>
+    internal long SourceTimeOf(long time) =>
+        Runs?.LastOrDefault(each => each.Start <= time) is not { } run ? time
+        : time == run.Start ? run.First
+        : time + run.Skipped;
+
+    /// <summary>Converts a frame's time in the source to that in the plan. A frame that is cut gets the time of the next one.</summary>
+    internal long PlannedTimeOf(long time) =>
+        Runs?.FirstOrDefault(each => each.Last >= time) is not { } run ? time
+        : time <= run.First ? run.Start
+        : time - run.Skipped;
+}
+
+/// <summary>The source times of the first and the last frame between two cuts.</summary>
+/// <param name="Start">The time of the first in the plan.</param>
+/// <param name="Skipped">How much earlier the plan has the others.</param>
+public sealed record KeptRun(long First, long Last, long Start, long Skipped);
 
 /// <summary>From <paramref name="Start"/> on, in ticks, a pixel is <paramref name="Aspect"/> times as wide as high.</summary>
 public sealed record AspectRun(long Start, double Aspect);

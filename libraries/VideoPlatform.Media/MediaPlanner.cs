@@ -63,6 +63,7 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         if (
             source.Bytes < settings.MinIndexedBytes
             || settings.CopiedSegmentBytes > 0
+            || settings.Joins
             || await Mp4Index.FetchAsync(source, ct) is not { } mp4
         )
         {
@@ -278,8 +279,13 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var picture = PicturePlanner.Plan(probe, samples, source.Index);
         // A matrix that only some frames carry restarts the filters, as a new size does.
         var restarts = picture.RestartsFilters || (samples.Matrices.Count > 0 && probe.RawOf(stream).Side("displaymatrix") is null);
-        var kept = settings.Trims ? frames.On(picture.Grid).Within(origin, soundEnd) : frames.On(picture.Grid);
-        var shown = kept.Shown(origin, soundEnd);
+        var (shown, kept) = settings.Trims ? CutFrames.Of(frames.On(picture.Grid), plan, soundEnd) : (frames.On(picture.Grid), null);
+        var aspects = source.Index.Aspects?.Plan(
+            origin,
+            kept ?? new(shown.First, shown.Ticks[^1]),
+            picture.Orientation?.Transposes == true
+        );
+        shown = shown.Shown(origin, soundEnd);
         var end = shown.End - origin;
         var rate = picture.Grid is { } grid ? Math.Round(VideoPlan.Timescale / grid.Step, 3) : Math.Min(frames.Rate(), FrameTimes.MaxRate);
         // The filters that repeat frames would start over too. A single frame has no rate of its own to keep.
@@ -291,11 +297,11 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             Frames = shown.Count,
             MaxFrameGap = shown.MaxGap,
             RepeatTicks = restarts ? null : RepeatedFrames.TicksOf(rate),
-            Picture = picture with { Aspects = source.Index.Aspects?.Plan(origin, kept.First, picture.Orientation?.Transposes == true) },
+            Picture = picture with { Aspects = aspects },
             Renditions = LadderPlanner.Plan(picture.Width, picture.Height, rate, settings),
             Segments = SegmentPlanner.Plan(shown, origin, settings.SegmentSeconds, RepeatedFrames.TicksOf(rate), settings.SegmentStarts),
             EndTicks = end,
-            Kept = settings.Trims ? new(kept.First, kept.Ticks[^1]) : null,
+            Kept = kept,
             Storyboard = StoryboardPlanner.Plan(VideoPlan.SecondsOf(end), picture.Width, picture.Height, settings),
         };
         return new TitlePlanner(source, (plan with { Video = video }).WithDelay(DecodeDelay.OfEncoded(video)), shown).Plan();

@@ -44,7 +44,14 @@ public sealed record MediaSettings
 
     internal bool Trims => Range != SourceRange.Whole;
 
-    internal long SkippedTicks => (long)Math.Round(Range.Start * VideoPlan.Timescale);
+    /// <summary>Whether the range has a cut between two parts.</summary>
+    internal bool Joins => Range.Parts().Count > 1;
+
+    /// <summary>The time before the first part.</summary>
+    internal long SkippedTicks => (long)Math.Round(Range.ToSource(0) * VideoPlan.Timescale);
+
+    /// <summary>The time between the parts. ffmpeg reports no progress while it decodes that.</summary>
+    internal double CutSeconds => Range.Parts() is [var first, .., var last] ? last.Skipped - first.Skipped : 0;
 
     /// <summary>ffmpeg's name of the video encoder of <see cref="DefaultEncoding"/>.</summary>
     public string VideoCodec { get; init; } = "libx264";

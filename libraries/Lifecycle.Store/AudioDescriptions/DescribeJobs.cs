@@ -12,7 +12,7 @@ public sealed class DescribeJobs(LifecycleDatabase database)
     public Task<DescriptionOrder?> FindAsync(Guid jobId, CancellationToken ct) =>
         database.Source.FirstAsync(
             $"""
-            select d.object_key, d.language, d.range_start, d.range_end, p.catalogue::text, {ServedRange.Columns},
+            select d.object_key, d.language, d.range_start, d.range_end, d.range_cuts, p.catalogue::text, {ServedRange.Columns},
                 coalesce(p.media ->> 'untrimmedSeconds', p.catalogue ->> 'durationSeconds')::float8
             from {DescribedTracks.OfServedSql} where d.job_id = $1 and not {DescribedTracks.ExistsSql}
             """,
@@ -21,9 +21,9 @@ public sealed class DescribeJobs(LifecycleDatabase database)
                 row.GetString(0),
                 row.GetString(1),
                 ServedRange.Read(row, 2),
-                JsonSerializer.Deserialize(row.GetString(4), MediaJson.Default.Catalogue)!,
-                ServedRange.Read(row, 5),
-                row.GetDouble(7)
+                JsonSerializer.Deserialize(row.GetString(5), MediaJson.Default.Catalogue)!,
+                ServedRange.Read(row, 6),
+                row.GetDouble(9)
             ),
             ct
         );
@@ -50,8 +50,8 @@ public sealed class DescribeJobs(LifecycleDatabase database)
             insert into described_tracks (video_id, version, description_id, rendition)
             select v.id, p.version, d.id, t.rendition from {DescribedTracks.OfServedSql}
             join described_tracks t on t.description_id = d.id join video_versions o on o.video_id = v.id and o.version = t.version
-            where v.id = $1 and (o.range_start, o.range_end, o.catalogue -> 'video' -> 0 -> 'delay')
-                is not distinct from (p.range_start, p.range_end, p.catalogue -> 'video' -> 0 -> 'delay')
+            where v.id = $1 and (o.range_start, o.range_end, o.range_cuts, o.catalogue -> 'video' -> 0 -> 'delay')
+                is not distinct from (p.range_start, p.range_end, p.range_cuts, p.catalogue -> 'video' -> 0 -> 'delay')
             on conflict do nothing
             """,
             [video.Id],
@@ -94,11 +94,12 @@ public sealed class DescribeJobs(LifecycleDatabase database)
         await connection.ExecuteAsync(
             """
             with accepted as (
-                update audio_descriptions set state = 'accepted', range_start = $2, range_end = $3 where job_id = $1 returning id, video_id)
+                update audio_descriptions set state = 'accepted', range_start = $2, range_end = $3, range_cuts = $6
+                where job_id = $1 returning id, video_id)
             insert into described_tracks (video_id, version, description_id, rendition)
             select video_id, $4, id, $5::jsonb from accepted where $5::jsonb is not null
             """,
-            [jobId, result.Range.Start, result.Range.End, video.Version, rendition],
+            [jobId, result.Range.Start, result.Range.End, video.Version, rendition, result.Range.Cuts.ToColumn()],
             ct
         );
         await transaction.ContentChangedAsync(video, ct);

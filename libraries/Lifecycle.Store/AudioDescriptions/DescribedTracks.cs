@@ -22,7 +22,7 @@ internal static class DescribedTracks
 
     /// <summary>SQL: whether description <c>d</c> has all that version <c>p</c> shows.</summary>
     public const string CoversSql =
-        "(d.range_start <= p.range_start and coalesce(d.range_end, 'infinity') >= coalesce(p.range_end, 'infinity'))";
+        "(shown_seconds(d.range_start, d.range_end, d.range_cuts) @> shown_seconds(p.range_start, p.range_end, p.range_cuts))";
 
     public static AudioRendition[] Read(NpgsqlDataReader row, int column) =>
         Array.ConvertAll(row.GetFieldValue<string[]>(column), json => JsonSerializer.Deserialize(json, MediaJson.Default.AudioRendition)!);

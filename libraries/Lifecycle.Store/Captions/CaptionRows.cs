@@ -198,7 +198,7 @@ internal static class CaptionRows
             from videos v join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1
             """,
             [videoId],
-            row => (ServedRange.Read(row, 0), row.GetNullable<double?>(2)),
+            row => (ServedRange.Read(row, 0), row.GetNullable<double?>(3)),
             ct
         );
         var isSpeech = !captions.IsWithheld && !captions.Track.IsDescriptions;

@@ -84,12 +84,12 @@ public sealed class CaptionStore(LifecycleDatabase database)
     /// <summary>Returns the served file's cues within which a trim would cut, in source time.</summary>
     public async Task<List<(string Language, Cue Cue)>> DividedAsync(Guid videoId, SourceRange range, CancellationToken ct)
     {
-        const int MaxPerTrack = 20;
+        var maxPerTrack = 20 + (4 * range.Cuts.Count);
         await using var connection = await database.Source.OpenConnectionAsync(ct);
         List<(string, Cue)> divided = [];
         await foreach (var (track, _, cues) in CaptionRows.AllAsync(connection, videoId, ct))
         {
-            divided.AddRange(cues.Where(cue => cue.IsDividedBy(range)).Take(MaxPerTrack).Select(cue => (track.Language, cue)));
+            divided.AddRange(cues.Where(cue => cue.IsDividedBy(range)).Take(maxPerTrack).Select(cue => (track.Language, cue)));
         }
 
         return divided;

@@ -67,7 +67,7 @@ grant execute on function refuse_older_release to public;
 grant execute on function hold_playlists, want_segment to streaming_api;
 -- By name, so that the grants of 1.0.0 leave these in place.
 grant execute on function add_hundredths, finishes, finishes_served to upload_api;
-grant execute on function is_unpublished, format_of to upload_api, live_api, processing_worker, streaming_api;
+grant execute on function is_unpublished, format_of, shown_seconds to upload_api, live_api, processing_worker, streaming_api;
 grant execute on function erase_from_audit_log to upload_api;
 grant execute on function mailbox_of, use_feature, move_to_trash to upload_api, live_api;
 

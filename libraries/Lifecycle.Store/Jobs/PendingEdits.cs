@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Objects;
 using Lifecycle.Store.Transitions;
 
@@ -7,15 +8,12 @@ namespace Lifecycle.Store.Jobs;
 /// <param name="SourceKey"><see langword="null"/> for the first upload.</param>
 internal sealed record VersionContent(string? SourceKey, SourceRange Range, AudioCorrection Audio)
 {
-    /// <summary>SQL: the four columns that <see cref="Read"/> reads, of a version or a job.</summary>
-    public static string ColumnsOf(string row) => $"{row}.source_key, {row}.range_start, {row}.range_end, {row}.audio_correction";
+    /// <summary>SQL: the five columns that <see cref="Read"/> reads, of a version or a job.</summary>
+    public static string ColumnsOf(string row) =>
+        $"{row}.source_key, {row}.range_start, {row}.range_end, {row}.range_cuts, {row}.audio_correction";
 
     public static VersionContent Read(NpgsqlDataReader row, int first) =>
-        new(
-            row.GetNullable<string>(first),
-            new(row.GetDouble(first + 1), row.GetNullable<double?>(first + 2)),
-            AudioCorrection.Parse(row.GetNullable<string>(first + 3))
-        );
+        new(row.GetNullable<string>(first), ServedRange.Read(row, first + 1), AudioCorrection.Parse(row.GetNullable<string>(first + 4)));
 }
 
 /// <summary>The job of a version that can still be published: it is open, or it failed and can be replayed.</summary>

@@ -14,7 +14,8 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
         select s.status, s.playback_at is not null, s.video_id, l.state,
             l.swept_at is not null or coalesce(v.state = 'DELETED', false) or v.source_key is not null or exists (
                 select from video_versions p
-                where p.video_id = v.id and p.version = v.version and (p.range_start > 0 or p.range_end is not null)),
+                where p.video_id = v.id and p.version = v.version
+                    and (p.range_start > 0 or p.range_end is not null or cardinality(p.range_cuts) > 0)),
             v.state,
             case when l.held_until > now() then l.held_until end, {AccessSql.Stream} || s.entitlement
         from streams s left join live_sessions l on l.stream_id = s.id left join videos v on v.id = s.video_id where s.id = $1

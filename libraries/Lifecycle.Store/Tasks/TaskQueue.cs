@@ -75,8 +75,8 @@ public sealed record ClaimedTask(
 
     internal const string Columns = $"""
         t.id as task_id, t.job_id, t.video_id, t.kind, t.ordinal, t.attempt, j.version, t.lease_token, j.trace_parent, j.kind as job,
-        t.slots, j.priority, j.source_key as replacement_key, j.range_start as range, j.range_end, j.edit, j.audio_correction,
-        now() - t.run_after as waited, {TaskQueue.IsAwaited} as is_awaited, t.output::text as earlier_output,
+        t.slots, j.priority, j.source_key as replacement_key, j.range_start as range, j.range_end, j.range_cuts, j.edit,
+        j.audio_correction, now() - t.run_after as waited, {TaskQueue.IsAwaited} as is_awaited, t.output::text as earlier_output,
         case when t.wanted_at is null then array[]::text[] else t.wanted_tracks end as wanted_tracks
         """;
 

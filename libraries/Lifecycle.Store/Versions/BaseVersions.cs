@@ -31,8 +31,9 @@ public sealed class BaseVersions(LifecycleDatabase database)
     /// <summary>SQL: whether a version shows all that another version or a job does.</summary>
     internal static string Covers(string outer, string inner) =>
         $"""
-            ({outer}.source_key is not distinct from {inner}.source_key and {outer}.range_start <= {inner}.range_start
-                and coalesce({outer}.range_end, 'infinity') >= coalesce({inner}.range_end, 'infinity'))
+            ({outer}.source_key is not distinct from {inner}.source_key
+                and shown_seconds({outer}.range_start, {outer}.range_end, {outer}.range_cuts)
+                    @> shown_seconds({inner}.range_start, {inner}.range_end, {inner}.range_cuts))
             """;
 
     /// <summary>
@@ -49,7 +50,7 @@ public sealed class BaseVersions(LifecycleDatabase database)
                         and {HasSameSamples}
                         and (not p.catalogue ? 'isArchived' or (select is_archived from videos where id = p.video_id))) p
                 order by loudness is distinct from first_value(loudness) over (order by version desc), not {Covers("j", "p")},
-                    p.range_start, p.range_end desc, version desc limit 1)
+                    cardinality(p.range_cuts), p.range_start, p.range_end desc, version desc limit 1)
             where j.id = $1
             """,
             [jobId, video.Version],

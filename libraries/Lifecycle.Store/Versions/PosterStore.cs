@@ -16,8 +16,10 @@ public sealed record PosterFrame(int Version, double Seconds);
 public sealed class PosterStore(LifecycleDatabase database, ObjectStore objects)
 {
     /// <summary>SQL: the poster of video <c>v</c> as JSON, unless it is a frame that version <c>p</c> does not show.</summary>
-    internal const string ShownSql =
-        "case when v.poster_at < p.range_start or v.poster_at >= p.range_end then null else v.poster::text end";
+    internal const string ShownSql = """
+        case when v.poster_at is null then v.poster::text
+            when shown_seconds(p.range_start, p.range_end, p.range_cuts) @> v.poster_at::numeric then v.poster::text end
+        """;
 
     /// <param name="frame"><see langword="null"/> for an uploaded image.</param>
     /// <returns>NotAllowed if the frame's version was replaced meanwhile, or the object took too long to write.</returns>

@@ -19,6 +19,9 @@ public enum EditOutcome
     Busy,
     OutsideSource,
 
+    /// <summary>A cut begins after the end of the file.</summary>
+    CutOutsideSource,
+
     /// <summary>The served version is the optimised or repaired form of the requested one.</summary>
     Optimized,
     Archived,
@@ -54,10 +57,11 @@ public sealed class VersionStore(LifecycleDatabase database)
         await database.Source.ListAsync(
             $"""
             select a.*, coalesce(s.file_name, v.file_name) as file_name from videos v cross join lateral (
-                select p.version, p.range_start as range, p.range_end, (p.catalogue ->> 'durationSeconds')::float8 as seconds,
-                    {SourceSeconds} as source_seconds, p.created_at, p.played_until, null::uuid as job_id, p.source_key, p.audio_correction
+                select p.version, p.range_start as range, p.range_end, p.range_cuts,
+                    (p.catalogue ->> 'durationSeconds')::float8 as seconds, {SourceSeconds} as source_seconds,
+                    p.created_at, p.played_until, null::uuid as job_id, p.source_key, p.audio_correction
                 from video_versions p where p.video_id = v.id and (p.version = v.version or p.played_until is not null)
-                union all select j.version, j.range_start, j.range_end, null, null, j.created_at, null, j.id,
+                union all select j.version, j.range_start, j.range_end, j.range_cuts, null, null, j.created_at, null, j.id,
                     j.source_key, j.audio_correction
                 from jobs j where j.video_id = v.id and {PendingEdits.IsPendingSql}) a
             left join video_sources s on s.video_id = v.id and s.source_key is not distinct from a.source_key
@@ -84,7 +88,12 @@ public sealed class VersionStore(LifecycleDatabase database)
     /// <param name="removesOlder">Whether replaced versions and older outputs are removed as soon as the trim is served.</param>
     /// <exception cref="StorageQuotaException">A trim is undone, and the account has no room.</exception>
     public Task<EditOutcome> TrimAsync(Guid videoId, SourceRange range, bool removesOlder, CancellationToken ct) =>
-        EditAsync(videoId, null, range, removesOlder, ct);
+        ChangeRangeAsync(videoId, new(range.Start, range.End, range.Cuts), removesOlder, ct);
+
+    /// <param name="change">Applies to the version that is being made, or else to the served one.</param>
+    /// <exception cref="OlderServicesException">These are the first cuts, and services that would ignore them are running.</exception>
+    public Task<EditOutcome> ChangeRangeAsync(Guid videoId, RangeChange change, bool removesOlder, CancellationToken ct) =>
+        EditAsync(videoId, null, change, removesOlder, ct);
 
     /// <summary>Publishes the file, range and audio of a replaced version again, under a new number.</summary>
     /// <exception cref="StorageQuotaException">The account has no room.</exception>
@@ -156,7 +165,7 @@ public sealed class VersionStore(LifecycleDatabase database)
 
     /// <param name="version">The version whose file is used. Default: the served one.</param>
     /// <param name="trim">Default: that version's range.</param>
-    private async Task<EditOutcome> EditAsync(Guid videoId, int? version, SourceRange? trim, bool removesOlder, CancellationToken ct)
+    private async Task<EditOutcome> EditAsync(Guid videoId, int? version, RangeChange? trim, bool removesOlder, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         var video = await transaction.LockVideoAsync(videoId, ct);
@@ -181,20 +190,23 @@ public sealed class VersionStore(LifecycleDatabase database)
             return EditOutcome.Optimized;
         }
 
-        if (trim is var (start, end))
+        var kind = wanted.SourceKey == served.Content.SourceKey ? EditKind.Trim : EditKind.Replace;
+        var open = await PendingEdits.FindAsync(transaction, videoId, ct) is { IsOpen: true } pending ? pending : null;
+        if (trim is not null)
         {
-            wanted = wanted with { Range = new(start, end < Math.Round(seconds, 3) ? end : null) };
-            if (wanted.Range != SourceRange.Whole && Math.Round((wanted.Range.End ?? seconds) - start, 3) < MinTrimmedSeconds)
+            // A trim keeps a correction and cuts that are still being made.
+            var coming = open is not null && open.Content.SourceKey == wanted.SourceKey ? open.Content : wanted;
+            var range = trim.ApplyTo(coming.Range);
+            wanted = coming with { Range = range.FittedTo(seconds) };
+            if (range.Cuts.Any(cut => cut.Start >= Math.Round(seconds, 3)))
+            {
+                return EditOutcome.CutOutsideSource;
+            }
+
+            if (wanted.Range != SourceRange.Whole && Math.Round(wanted.Range.SecondsOf(seconds), 3) < MinTrimmedSeconds)
             {
                 return EditOutcome.OutsideSource;
             }
-        }
-
-        var kind = wanted.SourceKey == served.Content.SourceKey ? EditKind.Trim : EditKind.Replace;
-        var open = await PendingEdits.FindAsync(transaction, videoId, ct) is { IsOpen: true } pending ? pending : null;
-        if (trim is not null && open is not null && open.Content.SourceKey == wanted.SourceKey)
-        {
-            wanted = wanted with { Audio = open.Content.Audio }; // a trim keeps a correction that is still being made
         }
 
         var isBeingMade = open?.Content == wanted;
@@ -210,6 +222,7 @@ public sealed class VersionStore(LifecycleDatabase database)
                 ("version", version?.ToString()),
                 ("start", $"{wanted.Range.Start}"),
                 ("end", wanted.Range.End?.ToString()),
+                ("cuts", wanted.Range.Cuts.Count > 0 ? string.Join(',', wanted.Range.Cuts) : null),
                 ("remove_older", removesOlder ? "true" : null),
             ],
             ct
@@ -221,6 +234,7 @@ public sealed class VersionStore(LifecycleDatabase database)
         }
         else
         {
+            await (wanted.Range.Cuts.Count > 0 ? transaction.UseAsync(SourceCut.Feature, ct) : Task.CompletedTask);
             var jobId = isBeingMade ? open!.JobId : await VersionJobs.StartAsync(transaction, video, kind, wanted, ct);
             await transaction.Connection.ExecuteAsync("update jobs set removes_older = $2 where id = $1", [jobId, removesOlder], ct);
             if (trim is null || wanted.Range == SourceRange.Whole) // a full account must be able to cut something off
@@ -254,7 +268,7 @@ public sealed class VersionStore(LifecycleDatabase database)
             where p.video_id = $1 and p.version = $2 and (p.version = $3 or p.played_until is not null)
             """,
             [video.Id, version, video.Version],
-            row => new Found(VersionContent.Read(row, 0), row.GetDouble(4)),
+            row => new Found(VersionContent.Read(row, 0), row.GetDouble(5)),
             ct
         );
 

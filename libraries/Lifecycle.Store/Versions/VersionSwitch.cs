@@ -23,7 +23,8 @@ internal static class VersionSwitch
                     replaced_at = clock_timestamp(), audience = (select privacy from videos where id = $1)
                 where video_id = $1 and version = $2)
             update video_versions p
-            set source_key = j.source_key, range_start = j.range_start, range_end = j.range_end, audio_correction = j.audio_correction
+            set source_key = j.source_key, range_start = j.range_start, range_end = j.range_end, range_cuts = j.range_cuts,
+                audio_correction = j.audio_correction
             from jobs j where j.id = $3 and p.video_id = $1 and p.version = j.version
             """,
             [video.Id, video.Version, jobId],
@@ -67,14 +68,15 @@ internal static class VersionSwitch
         await transaction.ContentChangedAsync(video, ct);
     }
 
-    /// <summary>Removes all replaced versions, and the transcode jobs of another file or trim with their outputs.</summary>
+    /// <summary>Removes all replaced versions, and the transcode jobs of another file, trim or cuts with their outputs.</summary>
     public static async Task RemoveOlderAsync(LifecycleTransaction transaction, LockedVideo video, CancellationToken ct)
     {
         var (versions, jobIds) = await transaction.Connection.FirstAsync(
             """
             select array(select version from video_versions where video_id = $1 and played_until is not null),
                 array(select id from jobs j where video_id = $1 and kind = 'transcode'
-                    and (j.source_key, j.range_start, j.range_end) is distinct from (p.source_key, p.range_start, p.range_end))
+                    and (j.source_key, j.range_start, j.range_end, j.range_cuts)
+                        is distinct from (p.source_key, p.range_start, p.range_end, p.range_cuts))
             from videos v join video_versions p on p.video_id = v.id and p.version = v.version where v.id = $1
             """,
             [video.Id],

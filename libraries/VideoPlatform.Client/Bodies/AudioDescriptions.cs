@@ -16,4 +16,8 @@ public sealed record AudioDescriptionInfo(
     double? Progress = null,
     string? Reason = null,
     string? Filename = null
-);
+)
+{
+    /// <summary>The cuts that the video had when it was made.</summary>
+    public IReadOnlyList<CutInfo> Cuts { get; init; } = [];
+}

@@ -46,6 +46,9 @@ public sealed record ChapterList(IReadOnlyList<ChapterInfo> Chapters, string Ori
 {
     /// <summary>Seconds to add to the description's timestamps.</summary>
     public double? DescriptionShift { get; init; }
+
+    /// <summary>Only with untrimmed chapters: the cuts that the video had when the description's timestamps were written.</summary>
+    public IReadOnlyList<CutInfo>? DescriptionCuts { get; init; }
 }
 
 /// <summary>Fields that are null stay as they are.</summary>

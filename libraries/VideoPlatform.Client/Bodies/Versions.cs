@@ -15,9 +15,28 @@ public sealed record VersionInfo(
 {
     public bool AudioCorrected { get; init; }
 
+    /// <summary>What it leaves out of its file, in order.</summary>
+    public IReadOnlyList<CutInfo> Cuts { get; init; } = [];
+
+    /// <summary>Whether it has a trim or cuts.</summary>
     [JsonIgnore]
-    public bool IsTrimmed => Start > 0 || End is not null;
+    public bool IsTrimmed => Start > 0 || End is not null || Cuts.Count > 0;
 }
+
+/// <summary>A stretch that is left out, in seconds of the untrimmed file.</summary>
+/// <param name="End">Exclusive.</param>
+public sealed record CutInfo(double Start, double End)
+{
+    /// <summary>Writes cuts as a query has them: <c>1.5-3,10-12.25</c>.</summary>
+    public static string ToQuery(IEnumerable<CutInfo> cuts) =>
+        string.Join(',', cuts.Select(cut => FormattableString.Invariant($"{cut.Start:0.###}-{cut.End:0.###}")));
+}
+
+/// <summary>What a video is to show of its file. Times are seconds of the untrimmed file.</summary>
+/// <param name="Start">With <paramref name="End"/>, the trim. It stays as it is if both are null.</param>
+/// <param name="Cuts">Up to 100. Null keeps the present ones, and an empty list undoes them.</param>
+/// <param name="RemoveOlder">Removes replaced versions and older transcode jobs, as soon as the edit is served.</param>
+public sealed record TrimEdit(double? Start = null, double? End = null, IReadOnlyList<CutInfo>? Cuts = null, bool? RemoveOlder = null);
 
 /// <param name="Versions">Newest first.</param>
 public sealed record VersionList(IReadOnlyList<VersionInfo> Versions);

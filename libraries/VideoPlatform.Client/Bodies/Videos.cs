@@ -77,6 +77,9 @@ public sealed record Video
     public IReadOnlyList<ChapterInfo> Chapters { get; init; } = [];
     public double DescriptionShift { get; init; }
 
+    /// <summary>How far cuts have moved them. <see cref="DescriptionShift"/> holds before the first entry.</summary>
+    public IReadOnlyList<TimestampShiftInfo>? DescriptionShifts { get; init; }
+
     [JsonIgnore]
     public bool NeedsToken => Visibility is "private" or "internal";
 
@@ -180,3 +183,6 @@ public sealed record PlaybackLimits(
     IReadOnlyList<string>? Referrers = null,
     bool? Download = null
 );
+
+/// <summary>The seconds to add to a description's timestamps, from one of them until that of the next entry.</summary>
+public sealed record TimestampShiftInfo(double From, double Seconds);

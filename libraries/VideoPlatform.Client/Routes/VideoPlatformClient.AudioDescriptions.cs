@@ -8,14 +8,17 @@ public sealed partial class VideoPlatformClient
     /// <summary>Adds or replaces an audio description. <see cref="WaitForAudioDescriptionAsync"/> reports whether it is usable.</summary>
     /// <param name="path">The complete mix, as long as the video or as its untrimmed file.</param>
     /// <param name="start">With <paramref name="end"/>, the trim that it was made for, if that is not the served one.</param>
-    public async Task PutAudioDescriptionAsync(
+    public Task PutAudioDescriptionAsync(
         Guid videoId,
         string language,
         string path,
         double? start = null,
         double? end = null,
         CancellationToken ct = default
-    )
+    ) => PutAudioDescriptionAsync(videoId, language, path, new TrimEdit(start, end), ct);
+
+    /// <summary>Does the same for a description that was made for another trim and other cuts than the served ones.</summary>
+    public async Task PutAudioDescriptionAsync(Guid videoId, string language, string path, TrimEdit madeFor, CancellationToken ct = default)
     {
         using var file = File.OpenHandle(path);
         using FileRangeContent content = new(file, 0, RandomAccess.GetLength(file), settings.Timeout);
@@ -24,8 +27,9 @@ public sealed partial class VideoPlatformClient
             new
             {
                 filename = Path.GetFileName(path),
-                start,
-                end,
+                start = madeFor.Start,
+                end = madeFor.End,
+                cuts = madeFor.Cuts is null ? null : CutInfo.ToQuery(madeFor.Cuts),
             }
         );
         await RunAsync(new(Put, address, content) { Timeout = TimeSpan.FromHours(2), Prepare = AskFirst }, ct);

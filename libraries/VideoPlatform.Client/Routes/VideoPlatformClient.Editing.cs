@@ -68,6 +68,10 @@ public sealed partial class VideoPlatformClient
     public Task ShiftDescriptionAsync(Guid videoId, double seconds, CancellationToken ct = default) =>
         RunAsync(new(Put, $"/api/v1/videos/{videoId}/chapters/description-shift", new { seconds }), ct);
 
+    /// <summary>Says which version the description's timestamps were written for: where it began in the file, and its cuts.</summary>
+    public Task ShiftDescriptionAsync(Guid videoId, double seconds, IReadOnlyList<CutInfo> cuts, CancellationToken ct = default) =>
+        RunAsync(new(Put, $"/api/v1/videos/{videoId}/chapters/description-shift", new { seconds, cuts }), ct);
+
     public Task<ChapterList> SetChaptersAsync(Guid videoId, IReadOnlyList<ChapterInfo> chapters, CancellationToken ct = default) =>
         SendAsync<ChapterList>(new(Put, $"/api/v1/videos/{videoId}/chapters", new { chapters }), ct);
 
@@ -83,7 +87,11 @@ public sealed partial class VideoPlatformClient
     public Task ResetPosterAsync(Guid videoId, CancellationToken ct = default) =>
         RunAsync(new(Delete, $"/api/v1/videos/{videoId}/poster"), ct);
 
-    /// <summary>Starts a new version. Times are seconds of the untrimmed file.</summary>
+    /// <summary>Starts a new version with other cuts, another trim, or both.</summary>
+    public Task<IReadOnlyList<VersionInfo>> TrimAsync(Guid videoId, TrimEdit edit, CancellationToken ct = default) =>
+        ListAsync<VersionInfo>(new(Put, $"/api/v1/videos/{videoId}/trim", edit), "versions", ct);
+
+    /// <summary>Starts a new version, which keeps the cuts. Times are seconds of the untrimmed file.</summary>
     public Task<IReadOnlyList<VersionInfo>> TrimAsync(Guid videoId, double? start, double? end, CancellationToken ct = default) =>
         ListAsync<VersionInfo>(new(Put, $"/api/v1/videos/{videoId}/trim", new { start, end }), "versions", ct);
 
@@ -116,6 +124,28 @@ public sealed partial class VideoPlatformClient
         double? end = null,
         CancellationToken ct = default
     ) => ListAsync<DividedCue>(new(Get, WithQuery($"/api/v1/videos/{videoId}/trim/cues", new { start, end })), "cues", ct);
+
+    /// <summary>Lists the cues that an edit would divide.</summary>
+    public Task<IReadOnlyList<DividedCue>> ListDividedCuesAsync(Guid videoId, TrimEdit edit, CancellationToken ct = default)
+    {
+        var (start, end, cuts) = (edit.Start, edit.End, edit.Cuts is null ? null : CutInfo.ToQuery(edit.Cuts));
+        return ListAsync<DividedCue>(
+            new(
+                Get,
+                WithQuery(
+                    $"/api/v1/videos/{videoId}/trim/cues",
+                    new
+                    {
+                        start,
+                        end,
+                        cuts,
+                    }
+                )
+            ),
+            "cues",
+            ct
+        );
+    }
 
     /// <summary>Creates the upload token for a video's new file.</summary>
     /// <param name="removeOlder">Removes the old files, their versions and their transcode jobs as soon as the new one is served.</param>

@@ -1,3 +1,5 @@
+using Lifecycle.Contracts.Media;
+
 namespace VideoPlatform.Management.AudioDescriptions;
 
 /// <param name="Pending">Whether it has yet to pass its checks. Until then, viewers get the earlier one of its language.</param>
@@ -20,6 +22,9 @@ public sealed record AudioDescriptionBody(
     DateTimeOffset CreatedAt
 )
 {
+    /// <summary>The cuts that the video had when it was made. Absent if none.</summary>
+    public IReadOnlyList<SourceCut>? Cuts { get; init; }
+
     internal static AudioDescriptionBody Of(AudioDescription stored) =>
         new(
             stored.Language,
@@ -38,7 +43,10 @@ public sealed record AudioDescriptionBody(
             stored.Range.Start,
             stored.Range.End,
             stored.CreatedAt
-        );
+        )
+        {
+            Cuts = stored.Range.Cuts.Count > 0 ? stored.Range.Cuts : null,
+        };
 }
 
 public sealed record AudioDescriptionsBody(IReadOnlyList<AudioDescriptionBody> AudioDescriptions);

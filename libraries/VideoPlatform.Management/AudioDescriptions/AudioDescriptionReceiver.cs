@@ -12,6 +12,7 @@ internal sealed record AudioDescriptionUpload(
     [FromQuery(Name = "filename")] string? Filename,
     [FromQuery(Name = "start")] double? Start,
     [FromQuery(Name = "end")] double? End,
+    [FromQuery(Name = "cuts")] string? Cuts,
     HttpRequest Request
 );
 
@@ -28,7 +29,7 @@ internal sealed class AudioDescriptionReceiver(AudioDescriptionUploads uploads) 
             return refusal;
         }
 
-        var (language, name, start, end, request) = upload;
+        var (language, name, start, end, cuts, request) = upload;
         using var place = TryEnter(ClientKey.Of(request.HttpContext));
         if (place is null)
         {
@@ -40,7 +41,7 @@ internal sealed class AudioDescriptionReceiver(AudioDescriptionUploads uploads) 
             LanguageTags.Normalize(language)!,
             string.IsNullOrWhiteSpace(name) ? null : DownloadNames.Of(name),
             request.ContentLength!.Value,
-            (start ?? end) is null ? null : new SourceRange(start ?? 0, end)
+            (start ?? end) is null && cuts is null ? null : RangeOf(upload)
         );
         return await uploads.ReceiveAsync(videoId, file, request.Body, ct) switch
         {
@@ -55,14 +56,19 @@ internal sealed class AudioDescriptionReceiver(AudioDescriptionUploads uploads) 
         };
     }
 
+    private static SourceRange RangeOf(AudioDescriptionUpload upload) =>
+        new(upload.Start ?? 0, upload.End) { Cuts = SourceCut.Normalize(SourceCut.Parse(upload.Cuts ?? "")) };
+
     private static ProblemResult? Check(AudioDescriptionUpload upload) =>
         upload switch
         {
             _ when LanguageTags.Normalize(upload.Language) is null => Problems.InvalidField.ToResult(
                 "language must be a BCP 47 tag, such as en or pt-BR."
             ),
-            var (_, _, start, end, _) when !double.IsFinite((start ?? 0) + (end ?? 0)) || start < 0 || end <= (start ?? 0) =>
+            var (_, _, start, end, _, _) when !double.IsFinite((start ?? 0) + (end ?? 0)) || start < 0 || end <= (start ?? 0) =>
                 Problems.InvalidField.ToResult("start must be at least 0, and less than end."),
+            _ when SourceCut.Check(SourceCut.Parse(upload.Cuts ?? "")) is { } fault => Problems.InvalidField.ToResult(fault),
+            _ when RangeOf(upload).Parts().Count == 0 => Problems.InvalidField.ToResult("The cuts leave nothing between start and end."),
             { Request.ContentLength: null } => Problems.InvalidField.ToResult("Send the file as the body, with a Content-Length."),
             { Request.ContentLength: 0 } => Problems.EmptyFile.ToResult(),
             { Request.ContentLength: > Limits.AudioDescriptionBytes } => Problems.TooLarge.ToResult(SizeRule),

@@ -45,6 +45,7 @@ internal static class AudioDescriptionRoutes
             .Query("filename", "For lists and downloads.")
             .Query<double>("start", "With `end`, the trim that it was made for, if that is not the served one.")
             .Query<double>("end", "In seconds of the untrimmed file.")
+            .Query("cuts", "The cuts of that trim, such as `1.5-3,10-12.25`.")
             .Takes(new BodyDoc(AnyContent))
             .Returns<AudioDescriptionsBody>(202, "A job checks and encodes the file. The list shows the result.", ListExample)
             .Fails(

@@ -33,7 +33,7 @@ public sealed class AudioDescriptionStore(LifecycleDatabase database)
                     when d.state = 'accepted' and not {DescribedTracks.CoversSql} then 'too_short' else 'failed' end as status,
                 coalesce({JobProgress.Sql}, 0) as progress, case when j.state = 'failed' then j.failure_reason end as failure,
                 d.file_name, d.object_key as key, d.bytes, encode(d.sha256, 'hex') as sha256,
-                d.range_start as range, d.range_end, d.created_at
+                d.range_start as range, d.range_end, d.range_cuts, d.created_at
             from {DescribedTracks.OfServedSql} left join jobs j on j.id = d.job_id
             where v.id = $1 and d.state <> 'receiving' order by 1, 2
             """,

@@ -101,13 +101,25 @@ public sealed class AudioDescriptionUploads(LifecycleDatabase database, ObjectSt
 
         await PendingEdits.MarkEditedAsync(transaction, videoId, ct);
         var range = file.MadeFor ?? await transaction.RangeOfAsync(video, ct);
+        await (range.Cuts.Count > 0 ? transaction.UseAsync(SourceCut.Feature, ct) : Task.CompletedTask);
         await transaction.Connection.ExecuteAsync(
             $"""
             with swept as (insert into sweeps (video_id, due) values ($1, now() + {EditedObjects.ReceivingTime}) on conflict do nothing)
-            insert into audio_descriptions (video_id, id, source_key, language, file_name, object_key, bytes, range_start, range_end)
-            select id, $2, source_key, $3, $4, $5, $6, $7, $8 from videos where id = $1
+            insert into audio_descriptions (
+                video_id, id, source_key, language, file_name, object_key, bytes, range_start, range_end, range_cuts)
+            select id, $2, source_key, $3, $4, $5, $6, $7, $8, $9 from videos where id = $1
             """,
-            [videoId, id, file.Language, file.FileName, ObjectKeys.AudioDescription(videoId, id), file.Bytes, range.Start, range.End],
+            [
+                videoId,
+                id,
+                file.Language,
+                file.FileName,
+                ObjectKeys.AudioDescription(videoId, id),
+                file.Bytes,
+                range.Start,
+                range.End,
+                range.Cuts.ToColumn(),
+            ],
             ct
         );
         await transaction.EnforceStorageQuotaAsync(video.OwnerId, file.Bytes, ct);

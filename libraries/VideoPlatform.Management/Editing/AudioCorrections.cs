@@ -33,7 +33,7 @@ public sealed class AudioCorrections(LifecycleDatabase database)
             from video_versions p where p.video_id = $1 and p.version = $2
             """,
             [videoId, video!.Version],
-            row => (VersionContent.Read(row, 0), JsonSerializer.Deserialize(row.GetString(4), MediaJson.Default.IReadOnlyListTrackLevels)!),
+            row => (VersionContent.Read(row, 0), JsonSerializer.Deserialize(row.GetString(5), MediaJson.Default.IReadOnlyListTrackLevels)!),
             ct
         );
         var coming = open?.Content ?? served;

@@ -12,10 +12,11 @@ internal static class DividedCueRoutes
         video
             .MapGet("/trim/cues", ListAsync)
             .AllowEditors()
-            .Describe("listDividedCues", "List the caption cues that a trim divides")
+            .Describe("listDividedCues", "List the caption cues that a trim or a cut divides")
             .Query<double>("start", "Of a trim to try, in seconds of the untrimmed video. Without start and end, the served trim counts.")
             .Query<double>("end", "The same for its end.")
-            .Returns<DividedCuesBody>(200, "Up to 20 cues of each track.")
+            .Query("cuts", "Cuts to try, such as `1.5-3,10-12.25`, or empty for none. Default: the served ones.")
+            .Returns<DividedCuesBody>(200, "Up to 20 cues of each track, and 4 more for each cut.")
             .WithExample("""{"cues":[{"language":"en","start":9.5,"end":12.7,"text":"Can you hear me?","shown":false}]}""")
             .Fails(Problems.InvalidField);
 
@@ -23,6 +24,7 @@ internal static class DividedCueRoutes
         ManagedVideo managed,
         double? start,
         double? end,
+        string? cuts,
         CaptionStore captions,
         CancellationToken ct
     )
@@ -32,7 +34,13 @@ internal static class DividedCueRoutes
             return Problems.InvalidField.ToResult("start and end must be seconds from 0.");
         }
 
-        var range = (start ?? end) is null ? managed.Video.Range : new SourceRange(start ?? 0, end);
+        RangeChange change = new(start, end, cuts is null ? null : SourceCut.Parse(cuts));
+        if (SourceCut.Check(change.Cuts ?? []) is { } fault)
+        {
+            return Problems.InvalidField.ToResult(fault);
+        }
+
+        var range = change.ApplyTo(managed.Video.Range);
         var cues = (await captions.DividedAsync(managed.Video.Id, range, ct)).ConvertAll(each => new DividedCueBody(
             each.Language,
             each.Cue.Start / 1000.0,

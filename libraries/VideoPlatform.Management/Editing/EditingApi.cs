@@ -24,7 +24,10 @@ public static class EditingApi
             ),
             EditOutcome.Archived => Problems.EditConflict.ToResult("The video is archived. Bring back its full quality first."),
             EditOutcome.OutsideSource => Problems.InvalidField.ToResult(
-                $"start and end must leave at least {VersionStore.MinTrimmedSeconds} s of the file."
+                $"start, end and cuts must leave at least {VersionStore.MinTrimmedSeconds} s of the file."
+            ),
+            EditOutcome.CutOutsideSource => Problems.InvalidField.ToResult(
+                "A cut begins after the end of the file. Its times are seconds of the untrimmed video."
             ),
             _ => Problems.UnknownVideo.ToResult(),
         };

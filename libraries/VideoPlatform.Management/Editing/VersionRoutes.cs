@@ -4,6 +4,7 @@ using Lifecycle.Store.Descriptions;
 using Lifecycle.Store.Jobs;
 using Lifecycle.Store.Versions;
 using VideoPlatform.Management.Jobs;
+using VideoPlatform.Management.Requests;
 using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Editing;
@@ -13,8 +14,8 @@ internal sealed class VersionRoutes(VersionStore versions, AudioCorrections corr
 {
     private const string Started = "The versions. The first is being made, unless the video is already as requested.";
     private const string ListExample = """
-        {"versions":[{"version":2,"status":"current","filename":"talk.mp4","start":12.5,"end":600,"duration":587.5,
-        "source_duration":640,"created_at":"2025-01-17T10:30:00Z","audio_corrected":true}]}
+        {"versions":[{"version":2,"status":"current","filename":"talk.mp4","start":12.5,"end":600,"duration":582.5,
+        "cuts":[{"start":60,"end":65}],"source_duration":640,"created_at":"2025-01-17T10:30:00Z","audio_corrected":true}]}
         """;
 
     public static void Map(RouteGroupBuilder video)
@@ -28,16 +29,20 @@ internal sealed class VersionRoutes(VersionStore versions, AudioCorrections corr
         video
             .MapPut("/trim", TrimAsync)
             .AllowEditors()
-            .Describe("trimVideo", "Show only a part of the video's file")
-            .Note("The video stays ready and plays meanwhile. The file is kept whole, so a later trim can show more again.")
-            .Takes<TrimRequest>("""{"start":12.5,"end":600}""")
+            .Describe("trimVideo", "Show only a part of the video's file, or cut from its middle")
+            .Note(
+                "The video stays ready and plays meanwhile. The file is kept whole, so a later trim can show more again. "
+                    + "A frame remains if it is on screen at a time that remains. Audio fades out and in at each cut. "
+                    + "The first cuts on a site get 409 while services of release 1.0.0 run."
+            )
+            .Takes<TrimRequest>("""{"start":12.5,"end":600,"cuts":[{"start":60,"end":65}]}""")
             .Returns<VersionsBody>(202, Started, ListExample)
             .Fails(refusals);
         video
             .MapDelete("/trim", UntrimAsync)
             .RefuseViewers()
             .AllowEditors()
-            .Describe("untrimVideo", "Show the whole file again")
+            .Describe("untrimVideo", "Show the whole file again, without its trim and cuts")
             .Returns<VersionsBody>(202, Started, ListExample)
             .Fails([Problems.Forbidden, .. refusals]);
         video
@@ -56,7 +61,7 @@ internal sealed class VersionRoutes(VersionStore versions, AudioCorrections corr
             .Fails([Problems.Forbidden, .. refusals]);
         video
             .MapPost("/versions/{version}/restore", RestoreAsync)
-            .Describe("restoreVersion", "Publish the file, trim and audio of a replaced version again")
+            .Describe("restoreVersion", "Publish the file, trim, cuts and audio of a replaced version again")
             .Returns<VersionsBody>(202, Started, ListExample)
             .Fails(refusals);
         video
@@ -69,17 +74,21 @@ internal sealed class VersionRoutes(VersionStore versions, AudioCorrections corr
     private static Task<IResult> ListAsync(ManagedVideo managed, VersionRoutes routes, CancellationToken ct) =>
         routes.RunAsync(managed, Status200OK, (_, _) => Task.FromResult<ProblemResult?>(null), ct);
 
-    private static Task<IResult> TrimAsync(ManagedVideo managed, TrimRequest request, VersionRoutes routes, CancellationToken ct) =>
-        routes.RunAsync(
+    private static Task<IResult> TrimAsync(ManagedVideo managed, TrimRequest request, VersionRoutes routes, CancellationToken ct)
+    {
+        RangeChange change = new(request.Start, request.End, CutRequest.Read(request.Cuts));
+        return routes.RunAsync(
             managed,
             Status202Accepted,
             async (store, video) =>
-                request is (null, null, _) or not (null or >= 0, null or >= 0, _)
-                    ? Problems.InvalidField.ToResult("Send start, end or both, in seconds from 0.")
+                change is (null, null, null) or not (null or >= 0, null or >= 0, _)
+                    ? Problems.InvalidField.ToResult("Send start, end or cuts, in seconds from 0.")
+                : SourceCut.Check(change.Cuts ?? []) is { } fault ? Problems.InvalidField.ToResult(fault)
                 : request.RemoveOlder == true && managed.Refuse(AccessAction.Manage) is { } refusal ? refusal
-                : (await store.TrimAsync(video.Id, new(request.Start ?? 0, request.End), request.RemoveOlder == true, ct)).Refusal(),
+                : (await store.ChangeRangeAsync(video.Id, change, request.RemoveOlder == true, ct)).Refusal(),
             ct
         );
+    }
 
     private static Task<IResult> UntrimAsync(ManagedVideo managed, VersionRoutes routes, CancellationToken ct) =>
         routes.RunAsync(

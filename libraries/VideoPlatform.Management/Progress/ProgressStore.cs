@@ -38,10 +38,10 @@ public sealed class ProgressStore(LifecycleDatabase database)
                 var shown = ShownFile.Read(row);
                 return new VideoProgress(
                     shown.VideoId,
-                    shown.File == row.GetString(5) ? shown.PositionOf(row.GetInt32(6)) : 0,
-                    row.GetBoolean(7),
-                    row.GetNullable<Guid?>(8),
-                    row.GetFieldValue<DateTimeOffset>(9)
+                    shown.File == row.GetString(6) ? shown.PositionOf(row.GetInt32(7)) : 0,
+                    row.GetBoolean(8),
+                    row.GetNullable<Guid?>(9),
+                    row.GetFieldValue<DateTimeOffset>(10)
                 );
             },
             ct

@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Media;
+using Lifecycle.Store.Descriptions;
 using VideoPlatform.Management.Videos;
 
 namespace VideoPlatform.Management.Progress;
@@ -9,7 +10,7 @@ namespace VideoPlatform.Management.Progress;
 internal sealed record ShownFile(Guid VideoId, string File, SourceRange Range, double Seconds)
 {
     /// <summary>SQL: the columns that <see cref="Read"/> reads, of the version <c>p</c>.</summary>
-    public const string Columns = $"p.video_id, coalesce(p.source_key, ''), p.range_start, p.range_end, {SecondsSql}";
+    public const string Columns = $"p.video_id, coalesce(p.source_key, ''), p.range_start, p.range_end, p.range_cuts, {SecondsSql}";
 
     public const string SecondsSql = "coalesce(nullif((p.media ->> 'durationSeconds')::float8, 0), 1)";
 
@@ -22,8 +23,7 @@ internal sealed record ShownFile(Guid VideoId, string File, SourceRange Range, d
     /// <summary>All that it shows, as an <c>int4multirange</c>.</summary>
     public string Times => TimesOf([(0, Seconds)]);
 
-    public static ShownFile Read(NpgsqlDataReader row) =>
-        new(row.GetGuid(0), row.GetString(1), new SourceRange(row.GetDouble(2), row.GetNullable<double?>(3)), row.GetDouble(4));
+    public static ShownFile Read(NpgsqlDataReader row) => new(row.GetGuid(0), row.GetString(1), ServedRange.Read(row, 2), row.GetDouble(5));
 
     public static ShownFile Of(VideoDetails video)
     {
@@ -59,11 +59,17 @@ internal sealed record ShownFile(Guid VideoId, string File, SourceRange Range, d
         double Rounded(double seconds) => Math.Round(seconds / Seconds * Steps, MidpointRounding.ToEven) * Seconds / Steps;
     }
 
-    public int MillisecondsOf(double seconds) => (int)Math.Round(1000 * Range.ToSource(seconds), MidpointRounding.ToEven);
+    public int MillisecondsOf(double seconds) => InMilliseconds(Range.ToSource(seconds));
 
     /// <summary>Converts a time of the file to the nearest position in this version.</summary>
-    public double PositionOf(int milliseconds) => Math.Clamp(Math.Round((milliseconds / 1000.0) - Range.Start, 3), 0, Seconds);
+    public double PositionOf(int milliseconds) => Math.Clamp(Math.Round(Range.PositionOf(milliseconds / 1000.0), 3), 0, Seconds);
 
-    private string TimesOf(IEnumerable<(double From, double To)> ranges) =>
-        $"{{{string.Join(',', ranges.Select(range => $"[{MillisecondsOf(range.From)},{MillisecondsOf(range.To)})"))}}}";
+    private static int InMilliseconds(double time) => (int)Math.Round(1000 * time, MidpointRounding.ToEven);
+
+    /// <summary>What was cut has not been played, even if the player has crossed its join.</summary>
+    private string TimesOf(IEnumerable<(double From, double To)> ranges)
+    {
+        var times = ranges.SelectMany(range => Range.ToSource(range.From, range.To));
+        return $"{{{string.Join(',', times.Select(each => $"[{InMilliseconds(each.Start)},{InMilliseconds(each.End)})"))}}}";
+    }
 }

@@ -66,6 +66,11 @@ internal sealed partial record BodyField(string Name, Type Type, FieldAttribute 
                 : "a list of strings";
         }
 
+        if (type == typeof(IReadOnlyList<CutRequest>))
+        {
+            return value is JsonArray cuts && cuts.All(cut => cut is null or JsonObject) ? null : "a list of objects with start and end";
+        }
+
         return type == typeof(bool) && kind is not (JsonValueKind.True or JsonValueKind.False) ? "true or false"
             : (type == typeof(JsonObject) || Rule.Syntax == FieldSyntax.Events) && kind != JsonValueKind.Object ? "a JSON object"
             : null;

@@ -1,6 +1,7 @@
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Chapters;
 using VideoPlatform.Management.Chapters;
+using VideoPlatform.Management.Requests;
 
 namespace VideoPlatform.Management.Videos;
 
@@ -13,7 +14,10 @@ public sealed record ChapterRequest(double? Start, string? Title);
 public sealed record ChaptersRequest(IReadOnlyList<ChapterRequest?>? Chapters, string? Text);
 
 /// <param name="Seconds">Is added to each timestamp of the description.</param>
-public sealed record DescriptionShiftRequest(double? Seconds);
+/// <param name="Cuts">
+/// The cuts that the timestamps were written for. With this list, even an empty one, `seconds` is the time in the file that 0:00 means.
+/// </param>
+public sealed record DescriptionShiftRequest(double? Seconds, IReadOnlyList<CutRequest?>? Cuts = null);
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
@@ -74,7 +78,8 @@ internal static class ChapterRoutes
     ) =>
         request.Seconds is not (>= -MaxSeconds and <= MaxSeconds and double seconds)
             ? Problems.InvalidField.ToResult($"seconds must be between -{MaxSeconds} and {MaxSeconds}.")
-        : await store.ShiftDescriptionAsync(managed.Video.Id, seconds, ct) ? TypedResults.NoContent()
+        : SourceCut.Check(CutRequest.Read(request.Cuts) ?? []) is { } refusal ? Problems.InvalidField.ToResult(refusal)
+        : await store.ShiftDescriptionAsync(managed.Video.Id, seconds, CutRequest.Read(request.Cuts), ct) ? TypedResults.NoContent()
         : Problems.UnknownVideo.ToResult();
 
     private static async Task<IResult> GetAsync(

@@ -45,6 +45,9 @@ public sealed record PublicVideoBody(
     /// <summary>Seconds to add to the description's timestamps, if the video was trimmed after they were written.</summary>
     public double? DescriptionShift { get; init; }
 
+    /// <summary>Present if cuts have moved the description's timestamps. `description_shift` holds before the first entry.</summary>
+    public IReadOnlyList<TimestampShift>? DescriptionShifts { get; init; }
+
     /// <summary>Present once the video is ready, if it has any.</summary>
     public IReadOnlyList<CaptionLink>? Captions { get; init; }
 
@@ -216,8 +219,9 @@ internal static class PublicVideoRoutes
         }
 
         var body = PublicVideoBody.Of(VideoBody.Of(video, request, query)) with { Role = role, Owned = isOwn ? true : null };
-        var (chapters, _, shift) = await reader.ReadAsync(video, body.Duration, ct);
-        body = body with { Author = await authors.FindAsync(video.OwnerId, ct), Chapters = chapters, DescriptionShift = shift };
+        var chapters = await reader.ReadAsync(video, body.Duration, ct);
+        body = body with { Author = await authors.FindAsync(video.OwnerId, ct), Chapters = chapters.Chapters };
+        body = body with { DescriptionShift = chapters.DescriptionShift, DescriptionShifts = chapters.DescriptionShifts };
         body = body with { Slides = SlideLink.AllOf(await slides.ListAsync(video.Id, ct), video.Id, request, query) };
         return PlainJson.Answer(body, VideoJson.Default.PublicVideoBody);
     }

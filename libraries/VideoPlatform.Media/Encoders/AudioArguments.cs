@@ -154,6 +154,7 @@ internal static class AudioArguments
         var end = skipped + (long)(plan.EndOf(track) * rate) - lead;
         var toEnd =
             part.EndTicks is { } next ? HandOver(plan, track, lead, next)
+            : plan.Settings.Joins ? $",{CutFilters.Audio(plan.Settings.Range, rate, end - skipped)}"
             : plan.Settings.Trims ? $",apad=whole_len={end},atrim=start_sample={skipped}:end_sample={end}"
             : plan.Video is null ? ""
             : $",apad=whole_len={end}";

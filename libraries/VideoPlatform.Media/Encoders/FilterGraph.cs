@@ -177,7 +177,8 @@ internal static class FilterGraph
         var sourceEnd = OutputClock.SecondsOfTicks(Math.Max(plan.OriginTicks + video.EndTicks, video.Kept?.Last + 2 ?? long.MinValue));
         if (video.Picture.HasStrays)
         {
-            filters.Add($"select='between(t,{OutputClock.Seconds(video.Segments[0].Cut)},{sourceEnd})'");
+            var earliest = video.Kept is { Runs: [var run, ..] } ? (run.First * 100 / 9) - 500_000 : video.Segments[0].Cut;
+            filters.Add($"select='between(t,{OutputClock.Seconds(earliest)},{sourceEnd})'");
         }
         if (video.Picture.DropRepeated)
         {
@@ -194,6 +195,7 @@ internal static class FilterGraph
         {
             // In ticks, because seconds would be rounded to the source's time base, which can be a whole frame.
             filters.Add($"settb=1/{VideoPlan.Timescale},trim=start_pts={kept.First}:end_pts={kept.Last + 1}");
+            filters.AddRange(kept.Runs is { } runs ? [CutFilters.Video(runs)] : []);
         }
 
         // If the sound begins before the first frame, the first frame moves to the sound's start, as it does to the start of a trim.

@@ -33,8 +33,8 @@ internal sealed record FfmpegCommand
             WorkDir = workDir,
             SourcePath = sourcePath,
             Niceness = settings.IsAwaited ? 0 : FfmpegSandbox.DefaultNiceness,
-            StallTimeout = TimeSpan.FromSeconds(settings.StallTimeoutSeconds),
-            TotalTimeout = TimeSpan.FromSeconds(settings.TaskTimeoutSeconds),
+            StallTimeout = TimeSpan.FromSeconds(settings.StallTimeoutSeconds + settings.CutSeconds),
+            TotalTimeout = TimeSpan.FromSeconds(settings.TaskTimeoutSeconds + settings.CutSeconds),
         };
 }
 

@@ -18,16 +18,16 @@ internal sealed class AspectChanges
         }
     }
 
-    /// <param name="firstFrame">The source time of the first frame that is kept. It is shown from the origin on.</param>
+    /// <param name="kept">The first of these frames is shown from the origin on.</param>
     /// <returns><see langword="null"/> if there are too many.</returns>
-    public IReadOnlyList<AspectRun>? Plan(long origin, long firstFrame, bool isTransposed) =>
+    public IReadOnlyList<AspectRun>? Plan(long origin, KeptFrames kept, bool isTransposed) =>
         _runs.Count is 0 or > Max
             ? null
             :
             [
                 .. _runs
                     .OrderBy(run => run.Start)
-                    .Skip(_runs.Count(run => run.Start <= firstFrame) - 1)
-                    .Select(run => new AspectRun(run.Start - origin, isTransposed ? 1 / run.Aspect : run.Aspect)),
+                    .Skip(_runs.Count(run => run.Start <= kept.First) - 1)
+                    .Select(run => new AspectRun(kept.PlannedTimeOf(run.Start) - origin, isTransposed ? 1 / run.Aspect : run.Aspect)),
             ];
 }

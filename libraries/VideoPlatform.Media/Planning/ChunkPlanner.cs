@@ -120,8 +120,11 @@ internal static class ChunkPlanner
         }
 
         // The source's frame that is on screen can be much earlier: it can be repeated, or a trim can begin long after it.
-        long TimeOf(int frame) =>
-            frames.OriginalOf(frame) is > 0 and var original ? frames.Ticks[original] : Math.Min(frames.First, frames.Ticks[0]);
+        long TimeOf(int frame)
+        {
+            var time = frames.OriginalOf(frame) is > 0 and var original ? frames.Ticks[original] : Math.Min(frames.First, frames.Ticks[0]);
+            return video.Kept?.SourceTimeOf(time) ?? time;
+        }
 
         // With the margin, a chunk that begins at a key frame would decode the whole group of pictures before it.
         double? SeekFor(int frame)

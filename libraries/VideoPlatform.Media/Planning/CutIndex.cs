@@ -38,7 +38,7 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
     {
         var (video, audio) = (probe.Video, probe.Audio.FirstOrDefault());
         return
-            settings.CopiedSegmentBytes > 0
+            settings is { CopiedSegmentBytes: > 0, Joins: false }
             && probe.Demuxer is "mov" or "matroska"
             && video is { CodecName: "h264", PixelFormat: "yuv420p", FieldOrder: "progressive", ClockwiseRotation: 0 }
             && audio is null or { CodecName: "aac", Profile: "LC", Channels: 1 or 2 }

@@ -139,6 +139,9 @@ internal sealed record FrameTimes(long[] Ticks, long End, int Repeated, int Stra
         return this with { Ticks = Ticks[first..(last + 1)], First = Ticks[first], End = end };
     }
 
+    /// <summary>Gives the frames other times. Those of the key frames and of the file's first frame stay the source's.</summary>
+    public FrameTimes At(long[] ticks, long end) => this with { Ticks = ticks, First = ticks[0], End = end };
+
     /// <summary>Largest distance between two frames, or from the last one to the end.</summary>
     public long MaxGap => Gaps([.. Ticks, End]).Max();
 

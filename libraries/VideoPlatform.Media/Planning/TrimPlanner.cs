@@ -5,8 +5,9 @@ internal static class TrimPlanner
 {
     public static MediaPlan Plan(MediaPlan whole)
     {
-        var (start, end) = whole.Settings.Range;
-        var seconds = Math.Round(Math.Min(end ?? double.MaxValue, whole.DurationSeconds) - start, 6);
+        var range = whole.Settings.Range;
+        var start = range.ToSource(0);
+        var seconds = Math.Round(range.PositionOf(Math.Min(range.End ?? double.MaxValue, whole.DurationSeconds)), 6);
         if (seconds <= 0)
         {
             throw new MediaUnusableException($"The trim starts at {start:0.###} s, but the file ends at {whole.DurationSeconds:0.###} s.");
@@ -17,7 +18,10 @@ internal static class TrimPlanner
             Source = whole.Source with { DurationSeconds = seconds, UntrimmedSeconds = whole.DurationSeconds },
             OriginTicks = whole.OriginTicks + whole.Settings.SkippedTicks,
             DurationSeconds = seconds,
-            Audio = [.. whole.Audio.Select(track => track with { StartSeconds = track.StartSeconds - start, EndSeconds = seconds })],
+            Audio =
+            [
+                .. whole.Audio.Select(track => track with { StartSeconds = range.PositionOf(track.StartSeconds), EndSeconds = seconds }),
+            ],
         };
     }
 }

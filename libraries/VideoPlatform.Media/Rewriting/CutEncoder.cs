@@ -24,6 +24,8 @@ internal sealed class CutEncoder(RewriteRun run, OptimizationReport? optimizatio
     /// <summary>Slower presets can write raw macroblocks, which are aligned to bytes.</summary>
     private const string Preset = "faster";
 
+    private const int MaxSegmentFrames = 1000;
+
     public static bool IsH264(Track track) => track.Codecs.StartsWith("avc1", StringComparison.Ordinal);
 
     /// <param name="first">The number of the first frame that remains, in presentation order.</param>
@@ -61,7 +63,8 @@ internal sealed class CutEncoder(RewriteRun run, OptimizationReport? optimizatio
         }
 
         AvcSplicer splicer = new(init, encoded);
-        return (splicer.Init, frames.Select((frame, at) => frame with { Data = splicer.Convert(frame.Data.Span, at, index) }));
+        var group = (index * MaxSegmentFrames) + first;
+        return (splicer.Init, frames.Select((frame, at) => frame with { Data = splicer.Convert(frame.Data.Span, at, group) }));
     }
 
     private RenditionPlan PlanOf(VideoRendition track, TrackInit init)

@@ -9,11 +9,17 @@ namespace VideoPlatform.Media.Rewriting;
 
 /// <summary>The files and processes of one rewrite. Only a few segments are in memory or on the disk at a time.</summary>
 /// <param name="segmentDone">Called after each stored segment.</param>
-internal sealed class RewriteRun(FfmpegRunner ffmpeg, IVersionFiles files, string scratchDir, Action segmentDone)
+internal sealed class RewriteRun(FfmpegRunner ffmpeg, IVersionFiles files, string scratchDir, Action segmentDone) : IDisposable
 {
     private const int ParallelSegments = 4;
+
+    /// <summary>The task has one slot, and an encoder of large frames needs much memory.</summary>
+    private const int ParallelProcesses = 2;
+
     private const string InputName = "input.mp4";
     private const string OutputName = "output";
+
+    private readonly SemaphoreSlim _processes = new(ParallelProcesses);
 
     public static MediaSettings Settings { get; } = new() { StallTimeoutSeconds = OptimizationPlanner.StallSeconds };
 
@@ -28,6 +34,8 @@ internal sealed class RewriteRun(FfmpegRunner ffmpeg, IVersionFiles files, strin
         await Parallel.ForAsync(0, count, options, async (index, stop) => results[index] = await map(index, stop));
         return results;
     }
+
+    public void Dispose() => _processes.Dispose();
 
     /// <summary>Checks the content, because a damaged segment would get a valid checksum in the new version.</summary>
     public async Task<ReadOnlyMemory<byte>> ReadAsync(StoredObject stored, CancellationToken ct)
@@ -87,9 +95,17 @@ internal sealed class RewriteRun(FfmpegRunner ffmpeg, IVersionFiles files, strin
     )
     {
         ReadOnlyMemory<byte>[] input = [await ReadAsync(segment.Object, ct)];
-        using MemoryStream output = new(await RunAsync(init, input.ToAsyncEnumerable(), [.. options, .. ChunkArguments.Muxer], ct));
-        FragmentReader reader = new(output);
-        return (await reader.ReadInitAsync(ct), await reader.ReadFragmentAsync(ct) ?? []);
+        await _processes.WaitAsync(ct);
+        try
+        {
+            using MemoryStream output = new(await RunAsync(init, input.ToAsyncEnumerable(), [.. options, .. ChunkArguments.Muxer], ct));
+            FragmentReader reader = new(output);
+            return (await reader.ReadInitAsync(ct), await reader.ReadFragmentAsync(ct) ?? []);
+        }
+        finally
+        {
+            _processes.Release();
+        }
     }
 
     /// <summary>Runs ffmpeg on video segments, whose frames keep their times.</summary>

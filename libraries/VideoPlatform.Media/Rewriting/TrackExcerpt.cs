@@ -1,55 +1,111 @@
 using Lifecycle.Contracts.Media;
+using VideoPlatform.Media.Encoders;
 using VideoPlatform.Media.Planning;
 
 namespace VideoPlatform.Media.Rewriting;
 
-/// <summary>The part of a track that a new version shows. Times are the old version's, in the track's timescale.</summary>
-/// <param name="Groups">For each new segment, the indexes of the old ones that it is made of.</param>
-internal sealed record TrackExcerpt(Track Track, long Start, long End, IReadOnlyList<List<int>> Groups)
+/// <summary>A stretch of an old track, in its timescale.</summary>
+/// <param name="Skipped">How much earlier the new version shows it.</param>
+internal sealed record ExcerptPart(long Start, long End, long Skipped);
+
+/// <summary>The parts of a track that a new version shows, and its new segments. Times are in the track's timescale.</summary>
+/// <param name="Starts">Where each segment begins in the new version.</param>
+internal sealed record TrackExcerpt(Track Track, IReadOnlyList<ExcerptPart> Parts, IReadOnlyList<long> Starts)
 {
     /// <summary>A shorter rest at a cut joins its neighbour. It is mostly key frame, and would inflate the peak bit rate.</summary>
-    private const double MinRestSeconds = 2;
+    private const long MinRestTicks = 2 * VideoPlan.Timescale;
 
     /// <summary>Audio segments begin at the AAC frame that is nearest to the video's cut.</summary>
-    private const double SameCutSeconds = 0.1;
+    private const long SameCutTicks = VideoPlan.Timescale / 10;
 
-    /// <summary>Whether the old track goes on after it.</summary>
-    public bool IsEndCut => End < EndOf(Track.Segments[^1]);
+    private const int Jitter = FrameTimes.JitterTicks;
 
-    /// <param name="part">In seconds of the old version.</param>
+    private readonly long[] _oldStarts = [.. Track.Segments.Select(each => each.Start)];
+
+    /// <param name="range">In seconds of the old version.</param>
     /// <param name="leader">The track whose cuts decide, so that all tracks get the same segments.</param>
-    /// <exception cref="InvalidDataException">The track has nothing in this part.</exception>
-    public static TrackExcerpt Of(Track track, SourceRange part, Track leader)
+    /// <param name="limit">Where the old track ends at the latest.</param>
+    /// <exception cref="InvalidDataException">The track has nothing in this range.</exception>
+    public static TrackExcerpt Of(Track track, SourceRange range, Track leader, long limit = long.MaxValue)
     {
-        var start = (long)Math.Round(part.Start * track.Timescale);
-        var end = (long)Math.Min(Math.Round((part.End ?? double.PositiveInfinity) * track.Timescale), EndOf(track.Segments[^1]));
-        var jitter = track is VideoRendition ? FrameTimes.JitterTicks : 0;
-        List<List<int>> groups = [];
-        foreach (
-            var (index, _) in track.Segments.Index().Where(each => EndOf(each.Item) > start + jitter && each.Item.Start < end - jitter)
-        )
+        var (end, jitter) = (Math.Min(limit, EndOf(track.Segments[^1])), JitterOf(track));
+        List<ExcerptPart> parts =
+        [
+            .. from part in range.InUnits(track.Timescale).Parts()
+            where part.Start + jitter < end
+            select new ExcerptPart((long)part.Start, (long)Math.Min(part.End, end), (long)part.Skipped),
+        ];
+        if (parts is not [.., var last] || track.Segments.LastOrDefault(each => each.Start < last.End - jitter) is not { } final)
         {
-            var own = SecondsOf(track, index);
-            var cut =
-                index < leader.Segments.Count && Math.Abs(SecondsOf(leader, index) - own) < SameCutSeconds ? SecondsOf(leader, index) : own;
-            var isNearCut = (part.Start > 0 && cut - part.Start < MinRestSeconds) || part.End - cut < MinRestSeconds;
-            if (groups.Count == 0 || !isNearCut)
-            {
-                groups.Add([]);
-            }
-
-            groups[^1].Add(index);
+            throw new InvalidDataException($"Track {track.Name} has nothing in the wanted part.");
         }
 
-        return groups is [.., [.., var last]]
-            ? new(track, start, Math.Min(end, EndOf(track.Segments[last])), groups)
-            : throw new InvalidDataException($"Track {track.Name} has nothing in the wanted part.");
+        parts[^1] = last with { End = Math.Min(last.End, EndOf(final)) };
+        return new(track, parts, StartsOf(track, parts, range.InUnits(VideoPlan.Timescale), leader));
     }
 
     public static long EndOf(Segment segment) => segment.Start + segment.Duration;
 
-    /// <summary>Returns where a new segment begins in the new version. After the last one, that is the track's end.</summary>
-    public long StartOf(int group) => group == 0 ? 0 : (group == Groups.Count ? End : Track.Segments[Groups[group][0]].Start) - Start;
+    /// <summary>Whether the old track goes on after a part.</summary>
+    public bool IsEndCut(ExcerptPart part) => part.End < EndOf(Track.Segments[^1]);
 
-    private static double SecondsOf(Track track, int index) => (double)track.Segments[index].Start / track.Timescale;
+    /// <summary>Returns where a new segment begins in the new version. After the last one, that is the track's end.</summary>
+    public long StartOf(int segment) => segment == Starts.Count ? Parts[^1].End - Parts[^1].Skipped : Starts[segment];
+
+    /// <summary>Returns what a new segment is made of: in order, each old segment's index with the part that needs it.</summary>
+    public IEnumerable<(ExcerptPart Part, int Index)> PiecesOf(int segment) =>
+        from part in Parts
+        let start = Math.Max(part.Start, StartOf(segment) + part.Skipped) + JitterOf(Track)
+        let end = Math.Min(part.End, StartOf(segment + 1) + part.Skipped) - JitterOf(Track)
+        where start < end
+        from index in Enumerable.Range(IndexAt(start), IndexAt(end - 1) - IndexAt(start) + 1)
+        select (part, index);
+
+    private static int JitterOf(Track track) => track is VideoRendition ? Jitter : 0;
+
+    /// <summary>A segment can begin where an old one did, and at a join. Both have a key frame.</summary>
+    /// <param name="ticks">The range in the video's timescale.</param>
+    private static List<long> StartsOf(Track track, List<ExcerptPart> parts, SourceRange ticks, Track leader)
+    {
+        var shown = ticks.Parts();
+        var length = ticks.SecondsOf(TicksOf(leader, EndOf(leader.Segments[^1])));
+        var endsNearCut = ticks.End is not null || (shown.Count > 1 && length - shown[^1].Position < MinRestTicks);
+        var latest = parts[^1].End - parts[^1].Skipped - (track is VideoRendition ? Jitter : 2 * AudioPart.FrameSamples);
+        var (begun, lastCut) = (0.0, shown[0].Start > 0 ? 0 : -1.0);
+        List<long> starts = [0];
+        foreach (var (part, timed) in parts.Zip(shown))
+        {
+            if (timed.Position > 0)
+            {
+                Offer(lastCut = timed.Position, part.Start - part.Skipped);
+            }
+
+            foreach (var (index, segment) in track.Segments.Index().Skip(1))
+            {
+                var own = TicksOf(track, segment.Start);
+                var leading = index < leader.Segments.Count ? TicksOf(leader, leader.Segments[index].Start) : own;
+                var time = Math.Abs(leading - own) < SameCutTicks ? leading : own;
+                if (time > timed.Start + Jitter && time < timed.End - Jitter)
+                {
+                    Offer(time - timed.Skipped, segment.Start - part.Skipped);
+                }
+            }
+        }
+
+        return starts;
+
+        void Offer(double position, long start)
+        {
+            var isShort = (lastCut >= begun && position - begun < MinRestTicks) || (endsNearCut && length - position < MinRestTicks);
+            if (!isShort && start > starts[^1] && start < latest)
+            {
+                starts.Add(start);
+                begun = position;
+            }
+        }
+    }
+
+    private static long TicksOf(Track track, long time) => time * VideoPlan.Timescale / track.Timescale;
+
+    private int IndexAt(long time) => Array.BinarySearch(_oldStarts, time) is var found && found < 0 ? Math.Max(0, ~found - 1) : found;
 }

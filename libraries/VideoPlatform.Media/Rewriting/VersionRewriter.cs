@@ -8,7 +8,7 @@ namespace VideoPlatform.Media.Rewriting;
 /// <param name="Av1Preset">The preset of optimised versions.</param>
 public sealed record RewriteOrder(FinalizedMedia Old, SourceRange Part, int Version, string Av1Preset);
 
-/// <summary>Makes a version of the encoded frames of another one, for trims, restores and repairs (ADR 67).</summary>
+/// <summary>Makes a version of the encoded frames of another one, for trims, cuts, restores and repairs (ADR 67).</summary>
 public sealed class VersionRewriter(FfmpegRunner ffmpeg)
 {
     /// <summary>Whether a failure is caused by the old version or this ffmpeg, so that another attempt would not help.</summary>
@@ -36,10 +36,14 @@ public sealed class VersionRewriter(FfmpegRunner ffmpeg)
     )
     {
         var (old, isTrimmed) = (order.Old.Catalogue, order.Part != SourceRange.Whole);
-        var excerpts = old.Tracks.ToDictionary(track => track.Name, track => TrackExcerpt.Of(track, order.Part, old.Tracks.First()));
-        var (done, total) = (0, excerpts.Values.Sum(each => each.Groups.Count));
-        RewriteRun run = new(ffmpeg, files, scratchDir, () => progress?.Report(Interlocked.Increment(ref done) / (total + 1.0)));
+        var (done, total) = (0, 0);
+        using RewriteRun run = new(ffmpeg, files, scratchDir, () => progress?.Report(Interlocked.Increment(ref done) / (total + 1.0)));
         var timing = await VideoTiming.OfAsync(old, run, ct);
+        var excerpts = old.Tracks.ToDictionary(
+            track => track.Name,
+            track => TrackExcerpt.Of(track, order.Part, old.Tracks.First(), track is VideoRendition ? timing.End : long.MaxValue)
+        );
+        total = excerpts.Values.Sum(each => each.Starts.Count);
         var renditions = await PrepareAsync(old.Video);
         try
         {

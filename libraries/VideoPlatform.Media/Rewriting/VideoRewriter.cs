@@ -1,15 +1,18 @@
 using Lifecycle.Contracts.Media;
 using VideoPlatform.Media.Boxes;
 using VideoPlatform.Media.Encoders;
-using VideoPlatform.Media.Planning;
 
 namespace VideoPlatform.Media.Rewriting;
 
-/// <summary>A rendition whose cuts are encoded. All its other frames only need new times.</summary>
-/// <param name="Origin">The time in the old segments that becomes 0.</param>
-/// <param name="Cuts">What remains of the old segments that a cut divides, by their index.</param>
-internal sealed record VideoRewriter(RewriteRun Run, TrackExcerpt Excerpt, TrackInit Init, long Origin, Dictionary<int, List<Sample>> Cuts)
+/// <summary>A rendition whose frames at cuts are encoded as its segments are written. All others only need new times.</summary>
+internal sealed record VideoRewriter(RewriteRun Run, TrackExcerpt Excerpt, CutEncoder Encoder, TrackInit Init, int OldDelay)
 {
+    /// <summary>The frames that have shown that a join is possible, and where they are in the old track.</summary>
+    private (int Index, int First, List<Sample> Frames)? Trial { get; init; }
+
+    private VideoRendition Track => (VideoRendition)Excerpt.Track;
+
+    /// <summary>Encodes the first cut, because that decides the initialization segment.</summary>
     /// <exception cref="InvalidDataException">New frames cannot be joined with this rendition's.</exception>
     public static async Task<VideoRewriter> PrepareAsync(
         RewriteRun run,
@@ -19,10 +22,9 @@ internal sealed record VideoRewriter(RewriteRun Run, TrackExcerpt Excerpt, Track
         CancellationToken ct
     )
     {
-        excerpt = excerpt with { End = Math.Min(excerpt.End, timing.End) };
         var track = (VideoRendition)excerpt.Track;
         var init = TrackInit.Parse(await run.ReadAsync(track.Init, ct));
-        var origin = init.Delay + excerpt.Start;
+        var oldDelay = init.Delay;
         if (timing.DeclaredRate is { } rate && CutEncoder.IsH264(track))
         {
             string[] options = ["-c", "copy", "-frames:v", "1", "-bsf:v", ChunkArguments.Metadata + ChunkArguments.TickRate(rate)];
@@ -30,35 +32,53 @@ internal sealed record VideoRewriter(RewriteRun Run, TrackExcerpt Excerpt, Track
             init = (AvcParameterSets.Of(init) with { Sequence = AvcParameterSets.Of(declaring).Sequence }).WriteTo(init);
         }
 
-        Dictionary<int, List<Sample>> cuts = [];
-        foreach (var index in new[] { excerpt.Groups[0][0], excerpt.Groups[^1][^1] }.Distinct())
+        var parts = Enumerable.Range(0, excerpt.Starts.Count).SelectMany(excerpt.PiecesOf).GroupBy(each => each.Part);
+        foreach (var (part, index) in parts.SelectMany(pieces => new[] { pieces.First(), pieces.Last() }.Distinct()))
         {
-            long[] times = [.. (await run.ReadAsync(track.Segments[index], origin, ct)).Select(each => each.Presentation).Order()];
-            var kept = new FrameTimes(times, 0, 0)
-                .Within(excerpt.Start > 0 ? 0 : long.MinValue, excerpt.IsEndCut ? excerpt.End - excerpt.Start : long.MaxValue)
-                .Ticks;
-            if (kept.Length < times.Length)
+            var piece = await SegmentPiece.ReadAsync(run, excerpt, part, index, oldDelay, ct);
+            if (Array.Find(piece.Encoded, each => each.Count > 0) is (var first, > 0 and var count))
             {
-                (init, var frames) = await encoder.EncodeAsync(track, init, index, Array.IndexOf(times, kept[0]), kept.Length, ct);
-                cuts[index] = [.. frames.Zip(kept, (frame, time) => frame with { Presentation = time })];
+                var (joined, frames) = await encoder.EncodeAsync(track, init, index, first, count, ct);
+                return new(run, excerpt, encoder, joined.Delayed(timing.Delay), oldDelay) { Trial = (index, first, [.. frames]) };
             }
         }
 
-        return new(run, excerpt, init.Delayed(timing.Delay), origin, cuts);
+        return new(run, excerpt, encoder, init.Delayed(timing.Delay), oldDelay);
     }
 
     public Task<TrackPart> WriteAsync(CancellationToken ct) =>
-        Run.StoreTrackAsync(Excerpt.Track, Init, Excerpt.Groups.Count, WriteSegmentAsync, ct);
+        Run.StoreTrackAsync(Track, Init, Excerpt.Starts.Count, WriteSegmentAsync, ct);
 
-    private async Task<SegmentPart> WriteSegmentAsync(int group, CancellationToken ct)
+    private async Task<SegmentPart> WriteSegmentAsync(int segment, CancellationToken ct)
     {
         List<Sample> samples = [];
-        foreach (var index in Excerpt.Groups[group])
+        ExcerptPart? previous = null;
+        foreach (var (part, index) in Excerpt.PiecesOf(segment))
         {
-            samples.AddRange(Cuts.GetValueOrDefault(index) ?? await Run.ReadAsync(Excerpt.Track.Segments[index], Origin, ct));
+            var (piece, at) = (await SegmentPiece.ReadAsync(Run, Excerpt, part, index, OldDelay, ct), samples.Count);
+            samples.AddRange(await EncodeAsync(piece, index, piece.Encoded[0], ct));
+            samples.AddRange(piece.Samples[piece.Reused..piece.Lost]);
+            samples.AddRange(await EncodeAsync(piece, index, piece.Encoded[1], ct));
+            if (part != previous)
+            {
+                var start = Math.Max(Excerpt.StartOf(segment), part.Start - part.Skipped);
+                samples[at] = samples[at] with { Presentation = start, IsSync = true };
+            }
+
+            previous = part;
         }
 
-        samples[0] = samples[0] with { Presentation = Excerpt.StartOf(group) };
-        return await VideoSegmenter.WriteAsync(Excerpt.Track.Name, group, Init, samples, Excerpt.StartOf(group + 1), Run.ScratchDir, ct);
+        return samples.Count > 0
+            ? await VideoSegmenter.WriteAsync(Track.Name, segment, Init, samples, Excerpt.StartOf(segment + 1), Run.ScratchDir, ct)
+            : throw new InvalidDataException($"Segment {segment} of {Track.Name} has no frame.");
+    }
+
+    private async Task<IEnumerable<Sample>> EncodeAsync(SegmentPiece piece, int index, (int First, int Count) run, CancellationToken ct)
+    {
+        var frames =
+            run.Count == 0 ? []
+            : Trial is var (tried, first, known) && (tried, first, known.Count) == (index, run.First, run.Count) ? known
+            : (await Encoder.EncodeAsync(Track, Init, index, run.First, run.Count, ct)).Frames;
+        return frames.Select((frame, at) => frame with { Presentation = piece.Times[run.First + at] });
     }
 }

@@ -7,10 +7,13 @@ namespace Media.Tests.Editing;
 /// <summary>A store whose keys are paths.</summary>
 internal sealed class FolderFiles(string folder) : IVersionFiles
 {
-    public static async Task<Published> RewriteAsync(Published old, double start = 0, double? end = null)
+    public static Task<Published> RewriteAsync(Published old, double start = 0, double? end = null) =>
+        RewriteAsync(old, new SourceRange(start, end));
+
+    public static async Task<Published> RewriteAsync(Published old, SourceRange part)
     {
         var folder = Sources.NewFolder("rewritten");
-        RewriteOrder order = new(new(old.Catalogue, old.Report), new(start, end), 1, "veryfast");
+        RewriteOrder order = new(new(old.Catalogue, old.Report), part, 1, "veryfast");
         var (catalogue, report) = await new VersionRewriter(Pipeline.Ffmpeg).RewriteAsync(order, new FolderFiles(folder), folder, null, Ct);
         return new(folder, old.Plan, catalogue, report);
     }

@@ -1,33 +1,17 @@
 using System.Runtime.InteropServices;
 using Lifecycle.Contracts.Media;
-using Media.Tests.Kinds;
 using Media.Tests.Optimizing;
 using VideoPlatform.Media;
 using VideoPlatform.Media.Boxes;
 using static Media.Tests.Editing.FolderFiles;
+using static Media.Tests.Editing.NumberedVideo;
 
 namespace Media.Tests.Editing;
 
-/// <summary>Rewrites versions of 20 s, whose frames show their numbers in binary above a moving picture.</summary>
+/// <summary>Trims, restores and repairs versions of a <see cref="NumberedVideo"/>.</summary>
 [Trait("Category", "Thorough")]
 public sealed class RewriteTests
 {
-    private const string Numbered =
-        "color=s=8x2:r=12:d=20,geq=lum='16+219*mod(floor(N/pow(2,X)),2)':cb=128:cr=128,scale=160:32:flags=neighbor,setsar=1[n];";
-
-    /// <summary>Its frequency rises, so it fits only at one time.</summary>
-    private const string Sweep = "aevalsrc='0.5*sin(2*PI*(200+5*t)*t)':s=48000:d=20";
-    private const int Rate = 48_000;
-
-    /// <summary>At the usual bit rate, the sweep's coding noise is as large as an offset of one sample.</summary>
-    private static readonly MediaSettings _clear = new() { AudioKbps = 256, PrimesAudio = true };
-    private static readonly MediaSettings _settings = (_clear with { Ladder = [new(96, 900), new(48, 300)] }).ForStreaming(
-        namesRungs: true
-    );
-    private static readonly Lazy<Task<Published>> _plain = new(async () =>
-        await Pipeline.RunAsync(await SourceAsync("-preset medium"), _settings)
-    );
-
     [Theory]
     [InlineData(2.37, 16.71)]
     [InlineData(5.95, 12.01)]
@@ -36,13 +20,13 @@ public sealed class RewriteTests
     [InlineData(0, 9.0, Traits = ["Category", "Long"])]
     [InlineData(0.03, null, Traits = ["Category", "Long"])]
     public async Task A_trim_has_the_wanted_frames_and_samples_without_a_click(double start, double? end) =>
-        await CheckAsync(await RewriteAsync(await _plain.Value, start, end), start, end);
+        await CheckAsync(await RewriteAsync(await Plain, start, end), start, end);
 
     [Fact]
     [Trait("Category", "Long")]
     public async Task A_trim_can_be_trimmed_again_and_again()
     {
-        var (random, video, start, end) = (RunOrder.NewRandom(), await _plain.Value, 0.0, 20.0);
+        var (random, video, start, end) = (RunOrder.NewRandom(), await Plain, 0.0, 20.0);
         for (var round = 0; round < 3; round++)
         {
             var (head, tail) = (random.Next(3000) / 1000.0, random.Next(50, 3000) / 1000.0);
@@ -57,7 +41,7 @@ public sealed class RewriteTests
     [InlineData("-profile:v main -x264-params sps-id=3:nal-hrd=vbr -maxrate 500k -bufsize 500k", Traits = ["Category", "Long"])]
     public async Task The_frames_of_another_encoder_stay_as_they_are_between_the_cuts(string options)
     {
-        var old = await Pipeline.RunAsync(await SourceAsync(options), _settings);
+        var old = await Pipeline.RunAsync(await SourceAsync(options), Settings);
         Assert.Contains(old.Report.Source!, entry => entry is { Subject: "top rendition", Outcome: "kept" });
         var video = await RewriteAsync(old, 3, 15);
         await CheckAsync(video, 3, 15);
@@ -68,7 +52,7 @@ public sealed class RewriteTests
     [Trait("Ffmpeg", "Sample")]
     public async Task The_images_show_only_what_remains()
     {
-        var catalogue = (await RewriteAsync(await _plain.Value, 7, 15)).Catalogue;
+        var catalogue = (await RewriteAsync(await Plain, 7, 15)).Catalogue;
         Assert.InRange(Assert.Single(await NumbersAsync(catalogue.Poster!.Key)), 84, 179);
         Assert.Equal([84, 108, 144, 156], await NumbersAsync(catalogue.Storyboard!.Sprite.Key, "untile=4x1,"));
     }
@@ -77,9 +61,8 @@ public sealed class RewriteTests
     [Trait("Category", "Long")]
     public async Task An_optimised_version_keeps_its_renditions()
     {
-        const string SuitsAv1 = "mandelbrot=s=160x64:r=12:maxiter=64,trim=duration=20,gblur=sigma=1,format=yuv420p";
         var source = await SourceAsync("-preset ultrafast -qp 10", SuitsAv1);
-        var old = (await new Optimizer(source, await Pipeline.RunAsync(source, _clear with { Preset = "ultrafast" })).RunAsync())!;
+        var old = (await new Optimizer(source, await Pipeline.RunAsync(source, Clear with { Preset = "ultrafast" })).RunAsync())!;
         var video = await RewriteAsync(old, 5.2, 15.4);
         Assert.Equal(["96p", "96p-av1"], old.Catalogue.Optimization!.Renditions.Select(each => each.Name));
         Assert.Equal(["96p", "96p-av1"], video.Catalogue.Optimization!.Renditions.Select(each => each.Name));
@@ -89,7 +72,7 @@ public sealed class RewriteTests
     [Fact]
     public async Task A_restored_version_has_the_same_bytes_and_a_damaged_one_is_refused()
     {
-        var old = await _plain.Value;
+        var old = await Plain;
         var copy = await RewriteAsync(old);
         Assert.Equal(old.Catalogue.Objects.Select(each => each.Sha256), copy.Catalogue.Objects.Select(each => each.Sha256));
 
@@ -105,7 +88,7 @@ public sealed class RewriteTests
     public async Task A_repair_changes_only_the_times()
     {
         var (source, folder) = (await SourceAsync("-preset medium"), Sources.NewFolder("earlier"));
-        var plan = await Pipeline.PlanAsync(source, _settings with { PrimesAudio = false });
+        var plan = await Pipeline.PlanAsync(source, Settings with { PrimesAudio = false });
         plan = plan with { Video = plan.Video! with { Delay = null } }; // as an earlier release has planned it
         List<ChunkResult> chunks = [];
         foreach (var chunk in plan.Chunks)
@@ -148,14 +131,6 @@ public sealed class RewriteTests
         }
     }
 
-    private static Task<string> SourceAsync(string options, string picture = "testsrc2=s=160x64:r=12:d=20") =>
-        Clips.MakeAsync(
-            "mp4",
-            $"-c:v libx264 -g 24 -sc_threshold 0 -pix_fmt yuv420p {options} -c:a aac -b:a 128k",
-            $"{Numbered}{picture}[p];[n][p]vstack",
-            Sweep
-        );
-
     private static async Task CheckAsync(Published video, double start, double? end)
     {
         var (first, next) = ((int)((start + 0.00201) * 12), (int)Math.Ceiling(((end ?? 20) - 0.00201) * 12));
@@ -187,28 +162,5 @@ public sealed class RewriteTests
         Assert.All([around, ending], part =>
             Assert.DoesNotContain(part.Zip(part.Skip(1)), pair => Math.Abs(pair.First - pair.Second) > 0.06)
         );
-
-        static double SweepAt(double time) => 0.5 * Math.Sin(Math.Tau * (200 + (5 * time)) * time);
-    }
-
-    private static IEnumerable<byte[]> FilesOf(Track track) =>
-        track.Segments.Select(each => each.Object).Prepend(track.Init).Select(each => File.ReadAllBytes(each.Key));
-
-    private static Task<string> JoinAsync(Track track) => Sources.WriteAsync([.. FilesOf(track).SelectMany(bytes => bytes)], "mp4");
-
-    private static async Task<List<int>> NumbersAsync(string path, string filters = "")
-    {
-        var options = $"-vf {filters}crop=iw:ih/4:0:0,scale=8:1:flags=area,format=gray -fps_mode passthrough -enc_time_base 1/90000";
-        var raw = await Sources.MakeAsync("numbers", "raw", ["-xerror", "-i", path, .. options.Split(' '), "-f", "rawvideo"]);
-        return [.. (await File.ReadAllBytesAsync(raw, Ct)).Chunk(8).Select(bits => bits.Select((bit, at) => (bit >> 7) << at).Sum())];
-    }
-
-    private static async Task<string[]> HashesAsync(Track track)
-    {
-        var lines = await Tool.CheckedAsync(
-            "ffmpeg",
-            ["-v", "error", "-i", await JoinAsync(track), .. "-fps_mode passthrough -enc_time_base 1/90000 -f framemd5 -".Split(' ')]
-        );
-        return [.. lines.Split('\n').Where(line => line is ['0', ..]).Select(line => line.Split(',')[5])];
     }
 }

@@ -80,6 +80,26 @@ public sealed class StillFrameTests
     }
 
     [Fact]
+    public async Task A_cut_is_exact_also_between_repeats()
+    {
+        var source = await StillLecture.MakeAsync(StillLecture.Vp8, Size);
+        SourceRange range = new(0, null) { Cuts = [new(25.0 / StillLecture.Rate, 165.0 / StillLecture.Rate)] };
+        var encoded = await Pipeline.RunAsync(source, _settings with { Range = range });
+
+        Assert.True(encoded.Plan.Video!.RepeatsStills);
+        foreach (var video in new[] { await RewriteAsync(await _recorded.Value, range), encoded })
+        {
+            var track = video.Catalogue.Video[0];
+            var (expected, shown) = (
+                await GrayAsync(source, track, "select='not(between(n,25,164))'"),
+                await GrayAsync(await JoinAsync(track), track, "null")
+            );
+            Assert.Equal(expected.Length, shown.Length);
+            Assert.InRange(expected.Zip(shown, MeanError).Take(150).Max(), 0, 0.5);
+        }
+    }
+
+    [Fact]
     public async Task A_rendition_that_a_viewer_asks_for_has_the_same_bytes()
     {
         var (source, plan) = (await StillLecture.MakeAsync(StillLecture.Vp8, Size), (await _recorded.Value).Plan);
