@@ -11,14 +11,20 @@ internal static partial class DescriptionLinks
 {
     /// <param name="duration">Later times stay text. Null if there is no video to seek in; 0 if its length is unknown.</param>
     /// <param name="shift">Seconds by which a trim has moved the timestamps.</param>
-    public static IEnumerable<DescriptionPart> Split(string text, double? duration, double shift)
+    /// <param name="later">The same after each cut.</param>
+    public static IEnumerable<DescriptionPart> Split(
+        string text,
+        double? duration,
+        double shift,
+        IReadOnlyList<TimestampShiftInfo>? later = null
+    )
     {
         var done = 0;
         foreach (Match match in Candidates().Matches(text))
         {
             var isTime = char.IsAsciiDigit(match.Value[0]);
             var found = isTime ? match.Value : WithoutPunctuation(match.Value);
-            if ((isTime ? Timestamp(found, duration, shift) : Link(found)) is { } part)
+            if ((isTime ? Timestamp(found, duration, shift, later ?? []) : Link(found)) is { } part)
             {
                 yield return new(text[done..match.Index]);
                 yield return part;
@@ -29,10 +35,12 @@ internal static partial class DescriptionLinks
         yield return new(text[done..]);
     }
 
-    private static DescriptionPart? Timestamp(string text, double? duration, double shift)
+    private static DescriptionPart? Timestamp(string text, double? duration, double shift, IReadOnlyList<TimestampShiftInfo> later)
     {
-        var seconds = Math.Max(0, shift + TimeText.SecondsOf(text)!.Value);
-        return duration == 0 || seconds < duration ? new(shift == 0 ? text : Format.Duration(seconds), Seconds: seconds) : null;
+        var written = TimeText.SecondsOf(text)!.Value;
+        var join = later.FirstOrDefault(each => each.From > written) is { } next ? next.From + next.Seconds : double.PositiveInfinity;
+        var seconds = Math.Max(0, Math.Min(written + (later.LastOrDefault(each => each.From <= written)?.Seconds ?? shift), join));
+        return duration == 0 || seconds < duration ? new(seconds == written ? text : Format.Duration(seconds), Seconds: seconds) : null;
     }
 
     private static DescriptionPart? Link(string text)

@@ -5,7 +5,7 @@ using VideoPlatform.Data;
 
 namespace Bench;
 
-/// <summary>Compares a repair and a trim with the first encoding, each from its job's creation to its end.</summary>
+/// <summary>Compares a repair, ten cuts and a trim with the first encoding, each from its job's creation to its end.</summary>
 internal static class EditBench
 {
     /// <returns>The trim's ratio.</returns>
@@ -23,13 +23,26 @@ internal static class EditBench
         await database.ExecuteAsync("update video_versions set needs_repair = true, catalogue = catalogue #- '{video,0,delay}'", [], ct);
         Session.Print($"repair over the first encoding: {await SecondsAsync(2, "repair") / first:0.000}");
 
-        using var trimmed = await platform.Http.PutAsJsonAsync(
-            $"/api/v1/videos/{video}/trim",
-            new { start = 14.5, end = seconds - 14.5 },
-            ct
+        // Their ends lie at all distances from the key frames.
+        var cuts = Enumerable.Range(1, 10).Select(i => Math.Round(i * seconds / 11.0, 3)).Select(start => new { start, end = start + 2.7 });
+        await EditAsync(new { cuts });
+        Session.Print($"ten cuts over the first encoding: {await SecondsAsync(3, "ten cuts") / first:0.000}");
+
+        await EditAsync(
+            new
+            {
+                start = 14.5,
+                end = seconds - 14.5,
+                cuts = cuts.Take(0),
+            }
         );
-        trimmed.EnsureSuccessStatusCode();
-        return await SecondsAsync(3, "trim") / first;
+        return await SecondsAsync(4, "trim") / first;
+
+        async Task EditAsync(object body)
+        {
+            using var response = await platform.Http.PutAsJsonAsync($"/api/v1/videos/{video}/trim", body, ct);
+            response.EnsureSuccessStatusCode();
+        }
 
         async Task<double> SecondsAsync(int version, string name)
         {

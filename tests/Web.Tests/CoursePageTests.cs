@@ -29,6 +29,13 @@ public sealed class CoursePageTests(Site site) : IClassFixture<Site>
     }
 
     [Fact]
+    public void A_time_after_a_cut_moves_and_one_within_it_leads_to_its_join()
+    {
+        var parts = DescriptionLinks.Split("0:10 0:40 1:30", 200, 0, [new(0, 0), new(60, -30)]);
+        Assert.Equal([10, 30, 60], parts.Select(part => part.Seconds).OfType<double>());
+    }
+
+    [Fact]
     public void Any_description_keeps_its_text_and_links_only_to_the_web()
     {
         var random = RunOrder.NewRandom();

@@ -8,13 +8,17 @@ public sealed class CutOffTests(Studio studio) : IClassFixture<Studio>
     private const string Old = "segment/v1-360p-00000.m4s";
     private const string New = "segment/v2-360p-00000.m4s";
 
-    [Fact]
-    public async Task A_version_that_was_private_is_closed_to_later_tokens_and_to_the_public()
+    private static readonly object[] _cuts = [new { start = 4, end = 5 }];
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_version_that_was_private_is_closed_to_later_tokens_and_to_the_public(bool cuts)
     {
         var video = await studio.ReadyAsync();
         await studio.CallAsync(video, "PATCH", 200, new { visibility = "private" });
         var earlier = await QueryAsync();
-        await studio.CallAsync(video, "PUT /trim", 202, new { start = 4 });
+        await studio.CallAsync(video, "PUT /trim", 202, cuts ? new { cuts = _cuts } : new { start = 4 });
         await studio.PublishAsync();
         var later = await QueryAsync();
 
@@ -32,6 +36,7 @@ public sealed class CutOffTests(Studio studio) : IClassFixture<Studio>
 
     [Theory]
     [InlineData("trim", "v2 source")]
+    [InlineData("cut", "v2 source")]
     [InlineData("same trim again", "v2 source")]
     [InlineData("replace", "v2 source-")]
     public async Task An_edit_can_remove_older_versions_and_transcodes(string edit, string objects)
@@ -40,9 +45,9 @@ public sealed class CutOffTests(Studio studio) : IClassFixture<Studio>
         await studio.Owner.PostForJsonAsync($"/api/v1/videos/{video}/transcode", new { priority = 0 });
         using var replacer = await studio.ReplacerAsync(video, removesOlder: true);
         await (
-            edit == "replace"
-                ? (Task)Studio.SendFormAsync(replacer.Http, [1, 2, 3], "b.mp4")
-                : studio.CallAsync(video, "PUT /trim", 202, new { start = 4, remove_older = edit == "trim" })
+            edit == "replace" ? (Task)Studio.SendFormAsync(replacer.Http, [1, 2, 3], "b.mp4")
+            : edit == "cut" ? studio.CallAsync(video, "PUT /trim", 202, new { cuts = _cuts, remove_older = true })
+            : studio.CallAsync(video, "PUT /trim", 202, new { start = 4, remove_older = edit == "trim" })
         );
         await studio.PublishAsync(() => studio.StatusAsync(video, Old, 200));
         if (edit == "same trim again")

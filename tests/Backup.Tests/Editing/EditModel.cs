@@ -17,17 +17,23 @@ internal sealed class ModelFile
 }
 
 /// <summary>A version as docs/using/editing.md describes it. It shares no code with the platform.</summary>
-internal sealed record EditModel(ModelFile File, int Start = 0, int End = 12)
+/// <param name="Cuts">A bit for each second of the file that is cut.</param>
+internal sealed record EditModel(ModelFile File, int Start = 0, int End = 12, int Cuts = 0)
 {
-    public bool HasPoster => File.PosterAt >= Start && File.PosterAt < End;
+    /// <summary>The file's second at each position.</summary>
+    public List<int> Shown => [.. Enumerable.Range(Start, End - Start).Where(second => !IsCut(second))];
+
+    public bool HasPoster => Shown.Contains(File.PosterAt ?? -1);
+
+    public bool IsCut(int second) => ((Cuts >> second) & 1) == 1;
 
     public SortedDictionary<int, string> CuesOf(string language) =>
-        new(File.Tracks[language].Where(cue => cue.Key >= Start && cue.Key < End).ToDictionary(cue => cue.Key - Start, cue => cue.Value));
+        new(File.Tracks[language].Where(cue => Shown.Contains(cue.Key)).ToDictionary(cue => Shown.IndexOf(cue.Key), cue => cue.Value));
 
     public SortedDictionary<int, string> Chapters() =>
         new(
-            File.Chapters.Where(each => each.Key < End)
-                .GroupBy(each => Math.Max(0, each.Key - Start))
+            File.Chapters.Where(each => each.Key <= Shown[^1])
+                .GroupBy(each => Shown.Count(second => second < each.Key))
                 .ToDictionary(at => at.Key, at => at.Last().Value)
         );
 
@@ -35,7 +41,7 @@ internal sealed record EditModel(ModelFile File, int Start = 0, int End = 12)
     {
         File.Tracks.TryAdd(language, []);
         File.HasEmbedded &= language != "de";
-        for (var second = Start; second < End; second++)
+        foreach (var second in Shown)
         {
             File.Tracks[language][second] = $"{word}n{second}n";
         }

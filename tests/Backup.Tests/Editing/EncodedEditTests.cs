@@ -52,6 +52,13 @@ public sealed class EncodedEditTests(Studio studio) : IClassFixture<Studio>
         await UntilAsync("5 current, 4 replaced, 3 replaced, 1 replaced");
         Assert.Equal(0, await DownloadsAsync());
 
+        await studio.CallAsync(video, "PUT /trim", 202, new { start = 20, cuts = new[] { new { start = 22, end = 27.5 } } });
+        await UntilAsync("6 current, 5 replaced, 4 replaced, 3 replaced, 1 replaced");
+        Assert.Equal(4.5, (await studio.CallAsync(video, "GET", 200)).GetProperty("duration").GetDouble());
+        await studio.Owner.PostForJsonAsync($"/api/v1/videos/{video}/transcode", new { });
+        await Poll.UntilAsync(DownloadsAsync, count => count == 1, Timely.Within(60), "the transcode with a cut");
+        Assert.Equal(4.5, await studio.Store.ScalarAsync<double>("select max((output ->> 'durationSeconds')::float8) from jobs"), 0.1);
+
         async Task<int> DownloadsAsync() => (await studio.CallAsync(video, "GET", 200)).GetProperty("downloads").GetArrayLength();
         Task UntilAsync(string versions) =>
             Poll.UntilAsync(() => studio.VersionsAsync(video), seen => seen == versions, Timely.Within(120), versions);

@@ -31,6 +31,8 @@ public sealed class RandomEditTests(Studio studio) : IClassFixture<Studio>
         [
             TrimAsync,
             TrimAsync,
+            CutAsync,
+            CutAsync,
             ReplaceAsync,
             RestoreAsync,
             RestoreAsync,
@@ -45,7 +47,7 @@ public sealed class RandomEditTests(Studio studio) : IClassFixture<Studio>
         {
             var edit = step % 20 == 0 ? ExportAsync : edits[_random.Next(edits.Length)];
             await edit();
-            _steps.Add($"{edit.Method.Name} {_versions.Last().Key} {Served.Start}-{Served.End}");
+            _steps.Add($"{edit.Method.Name} {_versions.Last().Key} {string.Join('+', Served.Shown)}");
             await CompareAsync();
         }
     }
@@ -76,6 +78,15 @@ public sealed class RandomEditTests(Studio studio) : IClassFixture<Studio>
             $"{video.TryGetProperty("custom_poster", out _)}",
         ];
         Assert.True(expected.SequenceEqual(seen), $"{string.Join('|', seen)} instead of {string.Join('|', expected)} after {history}");
+        if (
+            Served.Shown.IndexOf(Served.File.Anchor + 5) is >= 0 and var linked
+            && chapters.TryGetProperty("description_shifts", out var shifts)
+        )
+        {
+            var moved = shifts.EnumerateArray().Last(each => each.GetProperty("from").GetDouble() <= 5).GetProperty("seconds").GetDouble();
+            Assert.True(5 + moved == linked, $"0:05 is moved by {moved} s instead of to {linked} s after {history}");
+        }
+
         await studio.StatusAsync(_video, "poster", Served.HasPoster ? 200 : 404);
         foreach (var (number, version) in _versions.TakeLast(2))
         {
@@ -108,8 +119,22 @@ public sealed class RandomEditTests(Studio studio) : IClassFixture<Studio>
     private async Task TrimAsync()
     {
         var (start, end) = _random.Next(4) == 0 ? (0, 12) : (_random.Next(6), _random.Next(7, 13));
-        await studio.CallAsync(_video, "PUT /trim", 202, new { start, end });
-        await PublishAsync(Served with { Start = start, End = end });
+        await EditAsync(new { start, end }, Served with { Start = start, End = end });
+    }
+
+    /// <summary>Sends each second as a cut of its own, in any order.</summary>
+    private Task CutAsync()
+    {
+        var next = Served with { Cuts = _random.Next(4) == 0 ? 0 : _random.Next(1 << 12) & _random.Next(1 << 12) };
+        var cuts = Enumerable.Range(0, 12).Where(next.IsCut).Select(start => new { start, end = start + 1 }).ToArray();
+        _random.Shuffle(cuts);
+        return EditAsync(new { cuts }, next);
+    }
+
+    private async Task EditAsync(object body, EditModel next)
+    {
+        await studio.CallAsync(_video, "PUT /trim", next.Shown.Count > 0 ? 202 : 400, body);
+        await PublishAsync(next.Shown.Count > 0 ? next : Served);
     }
 
     private async Task ReplaceAsync()
@@ -151,20 +176,20 @@ public sealed class RandomEditTests(Studio studio) : IClassFixture<Studio>
     private async Task SetChaptersAsync()
     {
         var chapters = Enumerable
-            .Range(0, Served.End - Served.Start)
+            .Range(0, Served.Shown.Count)
             .Where(at => at % 3 == 0)
             .Select(start => new { start, title = $"c{_steps.Count}-{start}" })
             .ToList();
         await studio.CallAsync(_video, "DELETE /chapters", 204);
         await studio.CallAsync(_video, "PUT /chapters", 200, new { chapters });
-        Served.File.Chapters = new(chapters.ToDictionary(each => each.start + Served.Start, each => each.title));
+        Served.File.Chapters = new(chapters.ToDictionary(each => Served.Shown[each.start], each => each.title));
     }
 
     private async Task ChoosePosterAsync()
     {
-        var second = _random.Next(Served.End - Served.Start);
+        var second = _random.Next(Served.Shown.Count);
         await new PosterStore(studio.Store.Database, studio.Platform.Objects).SetAsync(_video, [1], new(_versions.Last().Key, second), Ct);
-        Served.File.PosterAt = Served.Start + second;
+        Served.File.PosterAt = Served.Shown[second];
     }
 
     private async Task RemoveVersionAsync()

@@ -169,6 +169,30 @@ public sealed class UploadedDescriptionTests(UploadedDescriptionTests.Working wo
 
     [Fact]
     [Trait("Category", "Long")]
+    public async Task A_description_follows_cuts_and_one_that_was_made_for_them_is_exported_with_them()
+    {
+        await _studio.ChangeOwnerAsync();
+        var (video, folder) = (await UploadAsync(_studio), Sources.NewFolder("export"));
+        await video.DescribeAsync(await MixAsync("flac", beepAt: 9));
+        await RunToolAsync("trim", $"{video.Id}", "--cut", "1.5-4");
+        await video.SettledAsync();
+        await video.BeepsAtAsync(6.5);
+        await video.ChangeAsync("PUT /trim", 202, new { cuts = new[] { new { start = 2, end = 6 } } });
+        await video.DescribeAsync(await MixAsync("flac", beepAt: 7, seconds: 10));
+        await video.BeepsAtAsync(7);
+        await RunToolAsync("trim", $"{video.Id}", "--no-cuts");
+        Assert.StartsWith("too_short", await video.StatusesAsync());
+        await RunToolAsync("trim", $"{video.Id}", "--cut", "2-6", "--cut", "7.5-8.5");
+
+        await RunToolAsync("export", folder);
+        await _studio.ChangeOwnerAsync();
+        await RunToolAsync("upload", folder);
+        var copy = Assert.Single(await _studio.Store.QueryAsync("select id from videos where id > $1", row => row.GetGuid(0), video.Id));
+        await new DescribedVideo(_studio, copy).BeepsAtAsync(6);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
     public async Task A_description_follows_a_transfer_and_a_file_that_the_new_quota_refuses_is_removed()
     {
         await _studio.ChangeOwnerAsync();

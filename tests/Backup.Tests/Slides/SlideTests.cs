@@ -92,6 +92,11 @@ public sealed class SlideTests(Studio studio) : IClassFixture<Studio>
         await studio.PublishAsync();
         Assert.Equal(("0 Marks, 3 Turgor", "3 [Turgor]"), (await ShownAsync(video), await MomentsAsync(video, "turgor")));
 
+        await studio.CallAsync(video, "PUT /trim", 202, new { start = 0, cuts = new[] { new { start = 6, end = 9 } } });
+        await studio.PublishAsync();
+        Assert.Equal(("0 Osmosis, 6 Turgor", ""), (await ShownAsync(video), await MomentsAsync(video, "ada")));
+        await studio.StatusAsync(video, $"slides/{ids[1]}", 404);
+
         await studio.CallAsync(video, "DELETE /trim", 202);
         await studio.PublishAsync();
         Assert.Equal("0 Osmosis, 4 Marks, 8 Turgor", await ShownAsync(video));

@@ -78,6 +78,27 @@ public sealed partial class ProgressTests(SharedStore shared) : IClassFixture<Sh
     }
 
     [Fact]
+    public async Task A_position_follows_a_cut_and_what_was_cut_neither_counts_as_played_nor_is_missed()
+    {
+        await WatchAsync(_second, (0, 20), (60, 100));
+        await WatchAsync(_first, (0, 70));
+        foreach (var video in new[] { _first, _second })
+        {
+            await _teacher.Client.TrimAsync(video, new TrimEdit(Cuts: [new(20, 60)]), Ct);
+            await PublishAsync(60);
+        }
+
+        Assert.Equal((30, false), await StateOfAsync(_first));
+        Assert.True((await StateOfAsync(_second)).IsFinished);
+        await _pupil.Client.ForgetProgressAsync(_first, Ct);
+        Assert.False((await _pupil.Client.RecordProgressAsync(_first, 52, new(60, [new(0, 52)]), ct: Ct)).IsFinished);
+
+        await _teacher.Client.UndoTrimAsync(_first, Ct);
+        await PublishAsync(100);
+        Assert.Equal((92, false), await StateOfAsync(_first));
+    }
+
+    [Fact]
     public async Task A_trim_finishes_a_video_for_those_who_have_watched_the_rest_until_it_is_undone()
     {
         await AskAsync();

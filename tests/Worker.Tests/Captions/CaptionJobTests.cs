@@ -183,6 +183,20 @@ public sealed class CaptionJobTests(TranscribingWorker worker) : IClassFixture<T
         Assert.Equal(Enumerable.Range(0, 10), (await _captions.FindAsync(video, "en", Ct))!.Cues.Select(cue => cue.Start / 1000));
     }
 
+    [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task The_cues_of_a_cut_video_get_the_times_of_its_file()
+    {
+        var video = await TonesAsync(10);
+        await new VersionStore(worker.Store.Database).ChangeRangeAsync(video, new(null, null, [new(3.4, 6.4)]), removesOlder: false, Ct);
+        await JobsAsync(video);
+
+        await _jobs.TranscribeAsync(video, "en", Ct);
+
+        Assert.Equal("completed completed completed", await JobsAsync(video));
+        Assert.Equal([0, 1, 2, 6, 7, 8, 9], (await _captions.FindAsync(video, "en", Ct))!.Cues.Select(cue => cue.Start / 1000));
+    }
+
     private Task PutAsync(Guid video) => _captions.PutAsync(video, "en", null, [new(0, 500, "Mine")], _ => true, CancellationToken.None);
 
     /// <summary>A tone begins 0.6 s after each whole second, and lasts into the next.</summary>

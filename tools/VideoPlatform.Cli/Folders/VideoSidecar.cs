@@ -11,6 +11,7 @@ namespace VideoPlatform.Cli.Folders;
 /// <param name="AutomaticCaptions">The languages whose files come from speech recognition, and have not been checked.</param>
 /// <param name="AudioDescriptions">By language, the part of the file that each was made for.</param>
 /// <param name="CorrectAudio">Whether the faults that the platform finds in the audio are corrected.</param>
+/// <param name="DescriptionWrittenFor">Takes the place of the shift, if cuts have a part in what the timestamps mean.</param>
 internal sealed record VideoSidecar(
     string? Title = null,
     string? Description = null,
@@ -29,14 +30,19 @@ internal sealed record VideoSidecar(
     UntrimmedSidecar? Untrimmed = null,
     IReadOnlyList<string>? AutomaticCaptions = null,
     IReadOnlyDictionary<string, SidecarTrim>? AudioDescriptions = null,
-    bool? CorrectAudio = null
+    bool? CorrectAudio = null,
+    SidecarTrim? DescriptionWrittenFor = null
 );
 
 /// <summary>What returns when a trim is undone, in the times of the whole file.</summary>
 /// <param name="Captions">WebVTT by language.</param>
 internal sealed record UntrimmedSidecar(IReadOnlyList<ChapterInfo>? Chapters = null, IReadOnlyDictionary<string, string>? Captions = null);
 
-internal sealed record SidecarTrim(double Start = 0, double? End = null);
+internal sealed record SidecarTrim(double Start = 0, double? End = null, IReadOnlyList<CutInfo>? Cuts = null)
+{
+    /// <summary>Leaves out an empty list, which an earlier release would refuse.</summary>
+    public static SidecarTrim Of(double start, double? end, IReadOnlyList<CutInfo>? cuts) => new(start, end, cuts is [_, ..] ? cuts : null);
+}
 
 /// <param name="Videos">Paths from the folder of the playlists' file.</param>
 internal sealed record FolderPlaylist(string Title, IReadOnlyList<string?> Videos, string? Description = null, string? Visibility = null);

@@ -21,7 +21,9 @@ internal sealed class AudioDescriptionMove(VideoPlatformClient client, Guid vide
             }
         }
 
-        return usable.Count > 0 ? usable.ToDictionary(each => each.Language, each => new SidecarTrim(each.Start, each.End)) : null;
+        return usable.Count > 0
+            ? usable.ToDictionary(each => each.Language, each => SidecarTrim.Of(each.Start, each.End, each.Cuts))
+            : null;
     }
 
     public async Task AddIfMissingAsync(DescribedFile file, SidecarTrim? madeFor, CancellationToken ct)
@@ -30,7 +32,13 @@ internal sealed class AudioDescriptionMove(VideoPlatformClient client, Guid vide
         {
             _ = LocalFiles.SizeOf(file.File); // refuses a pipe
             await client.WaitForVideoAsync(videoId, ct);
-            await client.PutAudioDescriptionAsync(videoId, file.Language, file.File, madeFor?.Start, madeFor?.End, ct);
+            await client.PutAudioDescriptionAsync(
+                videoId,
+                file.Language,
+                file.File,
+                new TrimEdit(madeFor?.Start, madeFor?.End, madeFor?.Cuts),
+                ct
+            );
             await client.WaitForAudioDescriptionAsync(videoId, file.Language, ct);
         }
     }

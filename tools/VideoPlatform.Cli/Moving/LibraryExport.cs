@@ -127,8 +127,10 @@ internal sealed class LibraryExport(VideoPlatformClient client, MoveReport repor
         var versions = video.IsReady && video.Version != 1 ? await client.ListVersionsAsync(video.Id, ct) : [];
         var trim = versions
             .Where(each => each is { Status: "current", IsTrimmed: true })
-            .Select(each => new SidecarTrim(each.Start, each.End))
+            .Select(each => SidecarTrim.Of(each.Start, each.End, each.Cuts))
             .FirstOrDefault();
+        var described =
+            versions.Count > 0 && !string.IsNullOrEmpty(video.Description) ? await client.GetUntrimmedChaptersAsync(video.Id, ct) : null;
         VideoSidecar sidecar = new(
             video.Title,
             video.Description,
@@ -149,7 +151,10 @@ internal sealed class LibraryExport(VideoPlatformClient client, MoveReport repor
                 : await ReadUntrimmedAsync(video, tracks, versions.First(each => each.Status == "current").SourceDuration, ct),
             automatic.Count > 0 ? automatic : null,
             await new AudioDescriptionMove(client, video.Id).ExportAsync(path, ct),
-            versions.Any(each => each is { Status: "current", AudioCorrected: true }) ? true : null
+            versions.Any(each => each is { Status: "current", AudioCorrected: true }) ? true : null,
+            described is not null && (described.DescriptionCuts ?? trim?.Cuts) is not null
+                ? SidecarTrim.Of(described.DescriptionShift ?? 0, null, described.DescriptionCuts)
+                : null
         );
         await FolderJson.WriteAsync($"{path}.json", sidecar, ct);
         foreach (var track in tracks)

@@ -101,7 +101,12 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
             await ClearCaptionsAsync(ct);
         }
 
-        if (fields.Description is not null && (fields.DescriptionShift is not null || fields.Untrimmed is not null))
+        if (fields is { Description: not null, DescriptionWrittenFor: var (start, _, cuts) })
+        {
+            await client.UpdateVideoAsync(video.Id, new(Description: fields.Description), ct);
+            await client.ShiftDescriptionAsync(video.Id, start, cuts ?? [], ct);
+        }
+        else if (fields.Description is not null && (fields.DescriptionShift is not null || fields.Untrimmed is not null))
         {
             await client.UpdateVideoAsync(video.Id, new(Description: fields.Description), ct);
             await client.ShiftDescriptionAsync(video.Id, fields.DescriptionShift ?? 0, ct);
@@ -158,7 +163,7 @@ internal sealed class SidecarUpload(VideoPlatformClient client, MoveReport repor
             await PutUntrimmedAsync(ct);
         }
 
-        if ((await client.TrimAsync(video.Id, trim.Start, trim.End, ct))[0].Job is { Kind: "ingest" } job)
+        if ((await client.TrimAsync(video.Id, new TrimEdit(trim.Start, trim.End, trim.Cuts), ct))[0].Job is { Kind: "ingest" } job)
         {
             await report.Print.WithProgressAsync($"Trimming {file.Filename}", _ => client.WaitForJobAsync(job.Id, ct));
         }

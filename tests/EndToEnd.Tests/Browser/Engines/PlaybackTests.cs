@@ -79,30 +79,22 @@ public sealed class PlaybackTests(Platform platform)
     [Theory]
     [Trait("Category", "Browser")]
     [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
-    public async Task A_trimmed_video_plays_across_its_cuts(Engine engine)
+    public Task A_trimmed_video_plays_across_its_cuts(Engine engine) => PlayEditedAsync(engine, new { start = 3.7, end = 13.15 }, 9.45);
+
+    /// <summary>The first join lies between two frames of a few milliseconds, and the last within a segment of the new version.</summary>
+    [Theory]
+    [Trait("Category", "Browser")]
+    [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
+    public Task A_video_with_cuts_from_its_middle_plays_across_its_joins(Engine engine)
     {
-        using var owner = await Account.NewAsync(platform);
-        var video = await owner.Http.UploadAsync(await Flashes.MakeAsync("24", size: "640x360"));
-        await platform.EndsAsync(video, "READY");
-        (await owner.Http.PutAsJsonAsync($"/api/v1/videos/{video}/trim", new { start = 3.7, end = 13.15 }, Ct)).Dispose();
-        await Poll.UntilAsync(
-            () => platform.Store.ScalarAsync<bool>("select version = 2 from videos where id = $1", video),
-            Timely.Within(60),
-            "the trim"
-        );
-        const string Tasks = "select count(*) from tasks t join jobs j on j.id = t.job_id where j.video_id = $1 and j.version = 2";
-        Assert.Equal(1, await platform.Store.ScalarAsync<long>(Tasks, video));
-        var hls = await HlsVideo.OpenAsync(platform.ManifestOf(video));
-        await using var watcher = await Watcher.OpenAsync(engine);
-        await watcher.VisitAsync(platform, "<body>");
-        SourceBuffers.AssertWhole(watcher.Browser, hls, 0.11);
-
-        await watcher.GoAsync(platform, $"/watch/{video}");
-        await watcher.PlayAsync();
-        await watcher.UntilAsync("video.ended");
-
-        Assert.Equal(9.45, watcher.Evaluate<double>("secondsOf(video.played)"), 0.25);
-        await watcher.ShootAsync($"trimmed-{engine}");
+        double[][] cuts =
+        [
+            [2.505, 3.495],
+            [6, 8],
+            [10.3, 10.9],
+            [11.4, 11.71],
+        ];
+        return PlayEditedAsync(engine, new { cuts = cuts.Select(cut => new { start = cut[0], end = cut[1] }) }, 10.1);
     }
 
     [Theory]
@@ -260,6 +252,33 @@ public sealed class PlaybackTests(Platform platform)
         Assert.False(watcher.Evaluate<bool>("!!window.isFlushed"));
         watcher.Click("media-control-bar media-play-button");
         await watcher.UntilAsync($"video.currentTime > {buffered} + 2");
+    }
+
+    private async Task PlayEditedAsync(Engine engine, object edit, double seconds)
+    {
+        using var owner = await Account.NewAsync(platform);
+        var video = await owner.Http.UploadAsync(await Flashes.MakeAsync("24", size: "640x360"));
+        await platform.EndsAsync(video, "READY");
+        (await owner.Http.PutAsJsonAsync($"/api/v1/videos/{video}/trim", edit, Ct)).Dispose();
+        await Poll.UntilAsync(
+            () => platform.Store.ScalarAsync<bool>("select version = 2 from videos where id = $1", video),
+            Timely.Within(60),
+            "the trim"
+        );
+        const string Tasks = "select count(*) from tasks t join jobs j on j.id = t.job_id where j.video_id = $1 and j.version = 2";
+        Assert.Equal(1, await platform.Store.ScalarAsync<long>(Tasks, video));
+        var hls = await HlsVideo.OpenAsync(platform.ManifestOf(video));
+        await using var watcher = await Watcher.OpenAsync(engine);
+        await watcher.VisitAsync(platform, "<body>");
+        SourceBuffers.AssertWhole(watcher.Browser, hls, 0.11);
+
+        await watcher.GoAsync(platform, $"/watch/{video}");
+        await watcher.PlayAsync();
+        await watcher.UntilAsync("video.ended");
+
+        Assert.Equal(seconds, watcher.Evaluate<double>("secondsOf(video.played)"), 0.25);
+        Assert.Equal(1, watcher.Evaluate<int>("video.buffered.length"));
+        await watcher.ShootAsync($"trimmed-{engine}");
     }
 
     /// <summary>Uploads a lecture, and waits on its page until the first frame is decoded.</summary>
