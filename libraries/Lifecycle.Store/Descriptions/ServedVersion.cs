@@ -40,6 +40,7 @@ public sealed record VideoFile(Guid JobId, string ContentType, long Bytes, int H
             'bytes', j.output #> '{files,0,bytes}', 'height', j.output -> 'height') order by j.sequence)::text
          from (select id, sequence, output from jobs where video_id = v.id and kind = 'transcode' and state = 'completed'
              and (source_key, range_start, range_end) is not distinct from (v.source_key, coalesce(p.range_start, 0), p.range_end)
+             and range_cuts = coalesce(p.range_cuts, '{}')
              and coalesce(audio_correction, '{}') = coalesce(p.audio_correction, '{}')
              and config ->> 'outputFormat' <> 'hls' and output #> '{files,0}' is not null order by sequence desc limit 100) j)
         """;

@@ -58,6 +58,9 @@ public sealed class EncodedEditTests(Studio studio) : IClassFixture<Studio>
         await studio.Owner.PostForJsonAsync($"/api/v1/videos/{video}/transcode", new { });
         await Poll.UntilAsync(DownloadsAsync, count => count == 1, Timely.Within(60), "the transcode with a cut");
         Assert.Equal(4.5, await studio.Store.ScalarAsync<double>("select max((output ->> 'durationSeconds')::float8) from jobs"), 0.1);
+        await studio.CallAsync(video, "PUT /trim", 202, new { cuts = new[] { new { start = 21, end = 27.5 } } });
+        await UntilAsync("7 current, 6 replaced, 5 replaced, 4 replaced, 3 replaced, 1 replaced");
+        Assert.Equal(0, await DownloadsAsync());
 
         async Task<int> DownloadsAsync() => (await studio.CallAsync(video, "GET", 200)).GetProperty("downloads").GetArrayLength();
         Task UntilAsync(string versions) =>

@@ -65,6 +65,34 @@ public sealed class CutTests
         await CheckAsync(await Pipeline.RunAsync(source, settings with { Range = range }), range, maxOffset: 0);
     }
 
+    /// <summary>Most cuts lie within 3 ms of a frame's start, where times are rounded.</summary>
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData("25")]
+    [InlineData("30000/1001")]
+    [InlineData(Flashes.Variable)]
+    public async Task Random_cuts_leave_no_gap_between_frames_at_any_rate(string rate)
+    {
+        var (random, source) = (RunOrder.NewRandom(), await Flashes.MakeAsync(rate, size: "160x96"));
+        var old = await Pipeline.RunAsync(source, Settings);
+        for (var round = 0; round < 3; round++)
+        {
+            var times = Enumerable.Range(0, 16).Select(_ => (random.Next(1, 70) / 5.0) + (random.Next(-3, 4) / 1000.0)).Order();
+            SourceRange range = new(0, null) { Cuts = SourceCut.Normalize(times.Chunk(2).Select(cut => new SourceCut(cut[0], cut[1]))) };
+            var encoded = await Pipeline.RunAsync(source, Settings with { Range = range });
+            encoded.AssertPassed();
+            foreach (var catalogue in new[] { encoded.Catalogue, (await RewriteAsync(old, range)).Catalogue })
+            {
+                Assert.All(catalogue.Tracks, track => SampleTimes.Read(FilesOf(track)).AssertSeamless());
+                Assert.Equal(range.SecondsOf(14), catalogue.DurationSeconds, 0.05);
+                Assert.Equal(
+                    catalogue.Video[0].Segments.Sum(each => each.Samples),
+                    (await NumbersAsync(await JoinAsync(catalogue.Video[0]))).Count
+                );
+            }
+        }
+    }
+
     [Fact]
     public async Task Only_the_frames_that_refer_to_a_cut_one_are_encoded_again()
     {

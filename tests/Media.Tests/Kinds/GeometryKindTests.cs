@@ -1,3 +1,4 @@
+using Lifecycle.Contracts.Media;
 using VideoPlatform.Media.Boxes;
 using static Media.Tests.Kinds.Clips;
 
@@ -52,10 +53,11 @@ public sealed class GeometryKindTests
     [InlineData("-c:v mpeg2video -q:v 2 -flags +low_delay")] // the decoder of 5.1 loses a delayed frame at the change
     [InlineData($"{H264} -bf 2", Traits = ["Category", "Long"])]
     [InlineData($"{H264} -bf 2", 1.39)] // a trim between two shapes
-    public async Task A_square_stays_square_when_the_aspect_changes(string codec, double trimStart = 0)
+    [InlineData($"{H264} -bf 2", 0, "0.5-1.9,2.3-2.5", Traits = ["Category", "Long"])]
+    public async Task A_square_stays_square_when_the_aspect_changes(string codec, double trimStart = 0, string cuts = "")
     {
         var source = await JoinAsync(await PartAsync(128, 0), await PartAsync(170, 1.4), await PartAsync(128, 2.8));
-        var video = await Pipeline.RunAsync(source, Settings with { Range = new(trimStart, null) });
+        var video = await Pipeline.RunAsync(source, Settings with { Range = new(trimStart, null) { Cuts = SourceCut.Parse(cuts) } });
         video.AssertPassed();
         Assert.Empty(video.Report.Warnings!);
         var frames = await Frames.OfAsync(video);
