@@ -64,7 +64,9 @@ public sealed class CutEditorTests(Platform platform)
         await owner.PressAsync("Preview");
         await owner.VideoAsync("video.currentTime > 10.3 && video.currentTime < 15 && video.played.length > 1");
         await owner.PressAsync(page.Locator("[data-do=play]"));
-        var played = await page.EvaluateAsync<double[]>("(ranges => [ranges.end(0), ranges.start(1)])(document.querySelector('hls-video').played)");
+        var played = await page.EvaluateAsync<double[]>(
+            "(ranges => [ranges.end(0), ranges.start(1)])(document.querySelector('hls-video').played)"
+        );
         Assert.Equal([2, 10], played, (one, other) => Math.Abs(one - other) < 0.3);
         await owner.PressAsync("Save changes");
         await owner.VideoAsync("Math.round(video.duration) === 12");
@@ -122,6 +124,7 @@ public sealed class CutEditorTests(Platform platform)
         await PressAsync(page, "Enter", "ArrowUp");
         await AssertCutsAsync(page, "0:07 - 0:12");
         Assert.Empty(await owner.InspectAsync("cuts"));
+        await reader.StopAsync();
         await owner.PressAsync("Save changes");
 
         await owner.VideoAsync("Math.round(video.duration) === 13");
@@ -149,7 +152,8 @@ public sealed class CutEditorTests(Platform platform)
         await AssertCutsAsync(page, "0:05 - 0:07\n0:09.5 - 0:11");
         await PressAsync(page, "Space");
         await DragAsync(page, 13, 14);
-        await Expect(page.Locator(".divided-cues p")).ToHaveTextAsync(["A cut divides this caption (0:12, en). Viewers read all of it: Cells divide."]);
+        await Expect(page.Locator(".divided-cues p"))
+            .ToHaveTextAsync(["A cut divides this caption (0:12, en). Viewers read all of it: Cells divide."]);
         await Expect(page.GetByLabel("Cells divide.")).ToHaveJSPropertyAsync("indeterminate", true);
         await Expect(page.GetByText("It still holds what you cut")).ToBeVisibleAsync();
         Assert.Empty(await owner.InspectAsync("cuts-transcript"));
@@ -171,7 +175,7 @@ public sealed class CutEditorTests(Platform platform)
         await owner.PressAsync(page.Locator("caption-editor").GetByText("Save", new() { Exact = true }));
         await Expect(page.Locator(".toast")).ToContainTextAsync("Saved.");
         var stored = await account.Http.GetStringAsync($"/api/v1/videos/{video}/captions/en?untrimmed=true", Ct);
-        Assert.Matches(@"(?s)One moment\..*00:12\.000 --> [\d:]*18\.000\nCells grow\.", stored);
+        Assert.Matches(@"(?s)One moment\..*12\.000 --> 00:00:13\.000\nCells grow\..*14\.000 --> 00:00:18\.000\nCells grow\.", stored);
         Assert.Empty(owner.Errors);
     }
 
@@ -190,7 +194,8 @@ public sealed class CutEditorTests(Platform platform)
         await page.GotoAsync($"/videos/{podcast}?tab=edit");
         await Expect(page.GetByText("The sound could not be shown.")).ToBeVisibleAsync();
         await Expect(page.Locator(".trim-frames")).ToBeHiddenAsync();
-        await DragAsync(page, 5, 10);
+        await SwipeAsync(page, 5, 10);
+        await AssertCutsAsync(page, "0:05 - 0:10");
         Assert.Empty(await owner.InspectAsync("cuts-failed-sound"));
         await page.UnrouteAllAsync();
         await owner.PressAsync("Load the sound again");
@@ -201,11 +206,20 @@ public sealed class CutEditorTests(Platform platform)
     }
 
     [Fact]
-    public async Task Of_two_hours_only_the_visible_sound_is_loaded()
+    public async Task Of_two_hours_only_the_visible_sound_is_loaded_and_a_hundred_cuts_are_the_limit()
     {
         using var account = await Account.NewAsync(platform);
-        var file = await Sources.MakeAsync("two-hours", "m4a", ["-stream_loop", "-1", "-i", await SoundAsync(), "-t", "7200", "-c", "copy"]);
+        var file = await Sources.MakeAsync(
+            "two-hours",
+            "m4a",
+            ["-stream_loop", "-1", "-i", await SoundAsync(), "-t", "7200", "-c", "copy"]
+        );
         var video = await UploadAsync(account, file);
+        var cues = Enumerable
+            .Range(0, 1800)
+            .Select(i => $"{TimeSpan.FromSeconds(4 * i)}.000 --> {TimeSpan.FromSeconds((4 * i) + 3)}.000\nLine {i}.");
+        using StringContent captions = new($"WEBVTT\n\n{string.Join("\n\n", cues)}\n");
+        (await account.Http.PutAsync($"/api/v1/videos/{video}/captions/en", captions, Ct)).EnsureSuccessStatusCode().Dispose();
         await using var owner = await Visitor.OpenAsync(platform, account);
         var page = owner.Page;
         ConcurrentBag<IRequest> requests = [];
@@ -220,11 +234,22 @@ public sealed class CutEditorTests(Platform platform)
         await Expect(page.Locator(".trim-sound")).ToHaveAttributeAsync("data-state", "drawn");
         Assert.InRange((await page.EvaluateAsync<double[]>(Edges)).Length, 10, 12); // 56 s, with two beeps in 20
         Assert.InRange(Loaded(), 9, 110); // of 1,200. A slow key press lets a wider view load
+
+        await page.GetByText("Type or paste the cuts").ClickAsync();
+        await page.FillAsync("[name=cuts]", string.Join('\n', Enumerable.Range(1, 99).Select(i => $"{(70 * i) + 1} - {(70 * i) + 9}")));
+        await page.GetByText("Cut by the transcript").ClickAsync();
+        await Expect(page.GetByText("Lines 801 to 1,000 of 1,800")).ToBeVisibleAsync();
+        await page.GetByLabel("Line 900.").ClickAsync();
+        await page.GetByLabel("Line 903.").ClickAsync();
+        await Expect(page.Locator(".trim-editor .problem")).ToHaveTextAsync("A video can have at most 100 cuts.");
+        await Expect(page.GetByLabel("Line 903.")).Not.ToBeCheckedAsync();
+        await Expect(page.Locator(".divided-cues")).ToHaveAttributeAsync("tabindex", "0");
         Assert.Empty(await owner.InspectAsync("cuts-two-hours"));
         Assert.Empty(owner.Errors);
 
         // hls.js does not use fetch.
-        int Loaded() => requests.Count(request => request.ResourceType == "fetch" && request.Url.Contains(".m4s", StringComparison.Ordinal));
+        int Loaded() =>
+            requests.Count(request => request.ResourceType == "fetch" && request.Url.Contains(".m4s", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -241,11 +266,13 @@ public sealed class CutEditorTests(Platform platform)
 
         await watcher.UntilAsync("video.readyState > 0 && document.querySelector('.trim-sound').dataset.state === 'drawn'");
         AssertBeeps(watcher.Evaluate<double[]>(Edges), [3, 4, 14, 15]);
-        watcher.Run("""
+        watcher.Run(
+            """
             const field = document.querySelector('[name=cuts]');
             field.value += '\n2.3 - 18';
             field.dispatchEvent(new Event('change', { bubbles: true }));
-            """);
+            """
+        );
         await watcher.ShootAsync($"cuts-{engine}");
         watcher.Click("[data-do=play]");
         await watcher.UntilAsync("video.ended");
@@ -293,6 +320,16 @@ public sealed class CutEditorTests(Platform platform)
         var box = (await lanes.BoundingBoxAsync())!;
         await page.Mouse.MoveAsync(box.X + (await PointAsync(page, to)).X, box.Y + 20, new() { Steps = 4 });
         await page.Mouse.UpAsync();
+    }
+
+    private static async Task SwipeAsync(IPage page, float from, float to)
+    {
+        var (box, screen) = ((await page.Locator(".trim-lanes").BoundingBoxAsync())!, await page.Context.NewCDPSessionAsync(page));
+        foreach (var (type, seconds) in new[] { ("touchStart", from), ("touchMove", (from + to) / 2), ("touchMove", to), ("touchEnd", to) })
+        {
+            object[] fingers = type == "touchEnd" ? [] : [new { x = box.X + (box.Width * seconds / 20), y = box.Y + 20 }];
+            await screen.SendAsync("Input.dispatchTouchEvent", new(StringComparer.Ordinal) { ["type"] = type, ["touchPoints"] = fingers });
+        }
     }
 
     private async Task<Guid> UploadAsync(Account account, string file)

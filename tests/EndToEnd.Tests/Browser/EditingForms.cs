@@ -43,7 +43,15 @@ public sealed class EditingForms
             ["text", "0:00 Theirs", "0:00 Mine"]
         ),
         new("Loudness", "owner", "/videos/{video}?tab=renditions", "/videos/{video}/optimize", ["loudness=true"], [], []),
-        new("Trim", "owner", "/videos/{video}?tab=edit", "/videos/{video}/trim", ["start=0:01"], ["end=0:07", "cuts=0:02 - 0:03"], ["end", "0:06", "0:05"]),
+        new(
+            "Trim",
+            "owner",
+            "/videos/{video}?tab=edit",
+            "/videos/{video}/trim",
+            ["start=0:01"],
+            ["end=0:07", "cuts=0:02 - 0:03"],
+            ["end", "0:06", "0:05"]
+        ),
         new(
             "Playlist",
             "owner",

@@ -35,6 +35,9 @@ internal sealed class ScreenReader(IPage page)
         return new(page);
     }
 
+    /// <summary>The page's reader throws if a text is changed and then replaced, as a refresh of the page does with times.</summary>
+    public Task StopAsync() => page.EvaluateAsync("() => guidepup.virtual.stop()");
+
     /// <summary>Presses a key, and waits until the focused element is read with this beginning and this end.</summary>
     public async Task PressAsync(string key, string beginning, string end = "")
     {
