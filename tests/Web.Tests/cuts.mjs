@@ -1,7 +1,7 @@
 // Checks the editor's arithmetic against a file of 60 separate seconds. EditTabTests bundles and runs it; its argument is the seed.
 import assert from 'node:assert/strict';
 import { fateOf, fileTimeOf, keptOf, spanOfLines, versionTimeOf, withCut, withRestored } from '../../VideoPlatform.Web/client/trim/edit.ts';
-import { audioPlaylistOf, segmentsOf } from '../../VideoPlatform.Web/client/trim/sound.ts';
+import { audioPlaylistOf, segmentsOf, takePriming } from '../../VideoPlatform.Web/client/trim/sound.ts';
 import { cutsOf, textOfCuts } from '../../VideoPlatform.Web/client/trim/times.ts';
 import { View } from '../../VideoPlatform.Web/client/trim/view.ts';
 
@@ -58,7 +58,14 @@ const picture = '#EXT-X-STREAM-INF:BANDWIDTH=1,RESOLUTION=2x2\nmanifest/2p\n';
 assert.equal(audioPlaylistOf(track('a', 'NO') + track('b', 'YES') + picture), 'manifest/b');
 assert.equal(audioPlaylistOf('#EXT-X-STREAM-INF:BANDWIDTH=1\nmanifest/audio\n'), 'manifest/audio');
 assert.equal(audioPlaylistOf(picture), undefined);
-const [, second] = segmentsOf('#EXTINF:6.5,\n../segment/0\n#EXTINF:2,\n../segment/1?token=t\n', new URL('http://host/manifest/audio'));
-assert.deepEqual([second.start, second.end, second.address.href], [6.5, 8.5, 'http://host/segment/1?token=t']);
+const [, second] = segmentsOf('#EXTINF:6.5,\n../segment/0\n#EXTINF:2,\n../segment/1?token=t\n', new URL('http://host/manifest/audio'), 0.5);
+assert.deepEqual([second.start, second.end, second.address.href], [6, 8, 'http://host/segment/1?token=t']);
+
+const header = Buffer.alloc(64);
+header.write('edts....elst', 4);
+header.writeInt32BE(12_000, 28);
+header.write('mdhd', 40);
+header.writeInt32BE(48_000, 56);
+assert.deepEqual([takePriming(header), header.toString('latin1', 4, 8), takePriming(header)], [0.25, 'free', 0]);
 
 console.log('passed');

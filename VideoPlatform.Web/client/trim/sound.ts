@@ -23,8 +23,22 @@ export function audioPlaylistOf(multivariant: string): string | undefined {
   return (track ? /,URI="([^"]+)"/.exec(track) : /^#EXT-X-STREAM-INF:(?!.*RESOLUTION=).*\n(.+)/m.exec(multivariant))?.[1];
 }
 
-export function segmentsOf(playlist: string, base: URL): Segment[] {
-  let end = 0;
+/**
+ * Hides the edit list of an initialization segment, and returns the seconds of priming that it skips. Firefox would skip them only in
+ * the first segment, and other decoders in each.
+ */
+export function takePriming(header: Uint8Array): number {
+  const [text, fields] = [String.fromCharCode(...header), new DataView(header.buffer, header.byteOffset)];
+  const [edits, list, media] = ['edts', 'elst', 'mdhd'].map(type => text.indexOf(type));
+  if (edits < 0) return 0;
+  header.set(new TextEncoder().encode('free'), edits);
+  const timescale = fields.getUint32(media + (header[media + 4] ? 24 : 16)); // version 1 has longer dates
+  return fields.getInt32(list + 16) / timescale; // the platform writes one edit, in version 0
+}
+
+/** The first duration in the playlist includes the priming. */
+export function segmentsOf(playlist: string, base: URL, primingSeconds: number): Segment[] {
+  let end = -primingSeconds;
   return [...playlist.matchAll(/^#EXTINF:([\d.]+).*\n(.+)/gm)].map(([, seconds, address]) => {
     const start = end;
     end += Number(seconds);
@@ -60,10 +74,11 @@ export async function openSound(video: HTMLVideoElement): Promise<Sound | undefi
   if (!track) return undefined;
   const base = new URL(track, source);
   const playlist = await (await get(base)).text();
-  const header = await (await get(new URL(/^#EXT-X-MAP:URI="([^"]+)"/m.exec(playlist)?.[1] ?? '', base))).blob();
+  const map = new URL(/^#EXT-X-MAP:URI="([^"]+)"/m.exec(playlist)?.[1] ?? '', base);
+  const header = new Uint8Array(await (await get(map)).arrayBuffer());
   const decoder = new OfflineAudioContext(1, 1, sampleRate);
   return {
-    segments: segmentsOf(playlist, base),
+    segments: segmentsOf(playlist, base, takePriming(header)),
     async load(segment) {
       const file = new Blob([header, await (await get(segment.address)).blob()]);
       segment.peaks = peaksOf(await decoder.decodeAudioData(await file.arrayBuffer()));

@@ -299,7 +299,7 @@ public sealed class CutEditorTests(Platform platform)
     }
 
     private static void AssertBeeps(double[] shares, double[] seconds) =>
-        Assert.Equal(seconds, shares.Select(share => share * 20), (one, other) => Math.Abs(one - other) < 0.15);
+        Assert.Equal(seconds, shares.Select(share => share * 20), (one, other) => Math.Abs(one - other) < 0.1);
 
     private static async Task PressAsync(IPage page, params string[] keys)
     {
