@@ -78,11 +78,11 @@ export class Draft extends EventTarget {
     return this.#travel(this.#future, this.#past);
   }
 
-  /** Takes over what was typed into the fields, or what a refresh of the page has brought. */
-  follow(): void {
-    if (areSame(this.#read(), this.edit)) return;
-    this.#show(this.#read());
-    this.settle();
+  /** Takes over what was typed into the fields, or what a refresh of the page has brought. Returns whether that is new. */
+  follow(): boolean {
+    const isNew = !areSame(this.#read(), this.edit);
+    if (isNew) this.#show(this.#read());
+    return isNew;
   }
 
   #travel(from: Edit[], to: Edit[]): boolean {

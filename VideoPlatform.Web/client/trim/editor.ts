@@ -86,15 +86,18 @@ function outcome({ root, draft, playhead }: Editing): void {
   function draw(): void {
     const [count, left, whole] = [draft.edit.cuts.length, shortTimeOf(lengthOf(draft.kept)), shortTimeOf(draft.fileSeconds)];
     say(summary, `${t('Length: {0} of {1}', left, whole)}${count ? ` · ${t('{0} cut|{0} cuts', count)}` : ''}`);
+  }
+
+  function drawNotices(): void {
     unseen.hidden = lengthOf(without(draft.kept, playhead.served)) < 0.05;
+    problem.hidden = !draft.refusal;
+    say(problem, draft.refusal);
   }
 
   draft.addEventListener('settled', draw);
-  draft.addEventListener('change', () => {
-    problem.hidden = !draft.refusal;
-    say(problem, draft.refusal);
-  });
+  draft.addEventListener('change', drawNotices);
   draw();
+  drawNotices();
 }
 
 /** Returns what to do after each refresh of the page, which can bring other fields, another player or a transcript. */
@@ -106,14 +109,21 @@ function open(root: HTMLElement, panel: HTMLElement, signal: AbortSignal): () =>
   const showCues = () => showDividedCues(draft.edit, draft.fileSeconds);
   let media: { video: HTMLVideoElement; stop: AbortController } | undefined;
 
+  function finishTyping(): void {
+    draft.follow();
+    draft.settle();
+  }
+
   root.hidden = false;
   for (const part of [timeline, gestures, cutList, outcome]) part(editing);
   controls(editing, panel, cutMarker(editing));
-  draft.form.addEventListener('change', () => draft.follow(), { signal });
+  // If the list of cuts grew only when a field is left, the page would move under the click that leaves it.
+  draft.form.addEventListener('input', ({ isTrusted }) => isTrusted && draft.follow(), { signal });
+  draft.form.addEventListener('change', finishTyping, { signal });
   draft.addEventListener('settled', showCues);
   signal.addEventListener('abort', () => media?.stop.abort());
   return () => {
-    draft.follow();
+    if (draft.follow()) draft.settle();
     showCues();
     const lines = panel.querySelector<HTMLDetailsElement>('.trim-transcript[hidden]');
     if (lines) transcript(editing, lines);
