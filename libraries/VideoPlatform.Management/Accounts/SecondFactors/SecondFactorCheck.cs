@@ -4,7 +4,7 @@ namespace VideoPlatform.Management.Accounts.SecondFactors;
 
 internal sealed class TotpSecrets(IOptions<AccountOptions> options) : SecretCipher(options.Value.KeysFor("totp-secret"));
 
-/// <summary>Decides whether a sign-in needs a code, and checks it (ADR 88).</summary>
+/// <summary>Decides whether a sign-in needs a code, and checks it (ADR 91).</summary>
 internal sealed class SecondFactorCheck(
     SecondFactorStore store,
     TotpSecrets secrets,
