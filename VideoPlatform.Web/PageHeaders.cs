@@ -23,7 +23,7 @@ internal static partial class PageHeaders
             {
                 var isEmbedded = context.Request.Path.StartsWithSegments(EmbedCodes.Prefix, StringComparison.Ordinal);
                 var isLaunched = context.IsLaunched();
-                var captures = context.Request.Path.Value?.Split('/') is ["", "live" or "channels", _, ..] ? "self" : ""; // for "Go live"
+                var captures = Captures(context.Request.Path) ? "self" : "";
                 context.Response.OnStarting(() =>
                 {
                     var headers = context.Response.Headers;
@@ -48,6 +48,10 @@ internal static partial class PageHeaders
             }
         );
     }
+
+    /// <summary>Whether the page has "Go live" or the recorder.</summary>
+    private static bool Captures(PathString path) =>
+        path.Value?.Split('/') is ["", "live" or "channels", _, ..] or ["", "record"] or ["", "lti", "record"];
 
     /// <summary>Files whose name contains a hash of their content: <c>app.v6hiuj0qmm.css</c>, <c>part-TVY7EEZZ.js</c>.</summary>
     [GeneratedRegex("^/(?:assets/)?(?:[a-z]+[.][a-z0-9]{10}[.]|part-[A-Z0-9]{8}[.])", RegexOptions.None, 1000)]

@@ -5,6 +5,7 @@ using Microsoft.Extensions.Options;
 using VideoPlatform.ServiceDefaults;
 using VideoPlatform.Web.Api;
 using VideoPlatform.Web.Edits;
+using VideoPlatform.Web.Recorder;
 using static VideoPlatform.Web.Components.Marked;
 
 namespace VideoPlatform.Web.Actions;
@@ -42,6 +43,7 @@ internal static class ActionRoutes
         own.MapChannelActions();
         own.MapWebhookActions();
         own.MapLtiActions();
+        own.MapRecordingRelay();
         own.MapGet("/events", EventsAsync);
         app.MapGet("/oembed", OEmbed.AnswerAsync).AllowHead();
         app.MapGet("/lti/jwks", LtiActions.KeysAsync).AllowHead();

@@ -129,6 +129,13 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         }
     }
 
+    /// <summary>Sends a request in the visitor's name, and returns the response whatever its status is. The caller disposes of it.</summary>
+    public Task<HttpResponseMessage> RelayAsync(HttpRequestMessage request)
+    {
+        Address(request, accessor.HttpContext);
+        return http.SendAsync(request, Aborted);
+    }
+
     /// <summary>Sends a request to its service instead of a gateway, in the visitor's name.</summary>
     private static void Address(HttpRequestMessage request, HttpContext? context)
     {

@@ -14,7 +14,8 @@ public sealed record LtiVisit(
     Guid? CourseId,
     string? Owner,
     bool? SuggestsGrade,
-    bool? IsGuest
+    bool? IsGuest,
+    Guid? AccountId
 );
 
 public sealed record LtiChoiceInfo(string Kind, string Id, string Title, DateTimeOffset CreatedAt, bool IsGraded, string? Poster);

@@ -11,6 +11,7 @@ import { refresh, watchParts, watchVideos } from './live.js';
 import { more, renew, restart, watchEnds } from './paging.js';
 import { forgetPositions } from './positions.ts';
 import { post } from './post.js';
+import { hasRecorded } from './recorder/database.ts';
 import './reorder.ts';
 import { chooseAll, chooseNone, chosen, countChosen } from './selection.ts';
 import './sideways.ts';
@@ -20,6 +21,7 @@ import { readable } from './times.js';
 import { toast } from './toast.js';
 
 const byId = id => document.getElementById(id);
+const leftovers = async () => (await hasRecorded()) && import('./recorder/leftovers.ts').catch(() => false);
 
 document.addEventListener('submit', async event => {
   const { target: form, submitter } = event;
@@ -29,12 +31,15 @@ document.addEventListener('submit', async event => {
   if (form.ariaBusy === 'true') return; // a disabled button would lose the focus
   countChosen(); // browsers restore ticks without an event
   if (!(await isConfirmed(form, submitter))) return;
+  const recordings = form.matches('[action="/web/sign-out"]') && (await leftovers());
+  if (recordings && !(await recordings.confirmSignOut())) return;
   form.ariaBusy = 'true';
   complain(form);
   const data = new FormData(form, submitter);
   const sent = new FormData(form); // a conflict changes the data
   try {
     const answer = await save(form.getAttribute('action'), data, form);
+    if (recordings) await recordings.clearAfterSignOut();
     forgetDraft(form, sent);
     closeDialogOf(form);
     if (form.matches('[data-forgets-positions]')) forgetPositions();
@@ -181,6 +186,8 @@ addEventListener('refreshed', () => {
 if (document.querySelector('[data-chart]')) import('./chart.js');
 if (document.querySelector('a[href$="?tab=edit"], [data-editing]')) import('./editing.ts');
 if (document.querySelector('[data-whip]')) import('./studio/panel.ts');
+if (document.querySelector('[data-recorder]')) import('./recorder/start.ts');
+if (document.querySelector('form.sign-out')) leftovers().then(recordings => recordings && recordings.sendLeftovers());
 if (byId('zones')) import('./studio/zone.ts');
 if (document.querySelector('[data-lti]')) import('./lti/start.ts');
 if (document.querySelector('[data-live-status]')) import('./audience.ts');

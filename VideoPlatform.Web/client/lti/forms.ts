@@ -2,6 +2,7 @@
 import { t } from '../texts.js';
 import { call, complain, Refusal } from './api.ts';
 import { addressOf, root, say, show } from './content.ts';
+import { onRecorded, openRecorder } from './recorder.ts';
 
 const isGraded = () => root.querySelector<HTMLInputElement>('[name=graded]')?.checked === true;
 
@@ -90,9 +91,12 @@ const actions: Record<string, (form: HTMLFormElement, data: FormData) => Promise
   import: (form, data) => allowCourse(form.dataset.course, data.get('uses')),
   connect: (_, data) => connect(data.get('code')),
   search: () => showAgain('[name=q]'),
+  record: openRecorder,
   upload,
   register,
 };
+
+onRecorded(video => link('video', video).catch(failure => complain(root.querySelector('[data-lti-form=record]'), failure)));
 
 root.addEventListener('submit', async event => {
   const form = event.target as HTMLFormElement;

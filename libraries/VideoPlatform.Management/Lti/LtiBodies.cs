@@ -56,6 +56,9 @@ public sealed record LtiSessionBody(string State, bool CanShare, bool IsConnecte
 
     /// <summary>Present for an admin of the platform who is not in the course, and needs an existing account to add videos.</summary>
     public bool? IsGuest { get; init; }
+
+    /// <summary>Present with `can_share`: the account that gets the person's uploads and recordings.</summary>
+    public Guid? AccountId { get; init; }
 }
 
 /// <param name="Played">Up to 1,000 ranges, in the player's seconds. Empty to read the score.</param>

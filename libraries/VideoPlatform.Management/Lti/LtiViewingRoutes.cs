@@ -48,6 +48,7 @@ internal static class LtiViewingRoutes
         {
             SuggestsGrade = session.SuggestsGrade ? true : null,
             IsGuest = session.IsGuest ? true : null,
+            AccountId = canShare ? session.User.Id : null,
         };
         if (await links.FindAsync(session, ct) is not { } link || await contents.FindAsync(link.Target, ct) is not { } content)
         {

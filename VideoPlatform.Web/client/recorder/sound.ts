@@ -1,0 +1,63 @@
+// Mixes the microphone and a shared tab's audio into one track, which goes on when a device is unplugged or replaced.
+export class Sound {
+  readonly #context = new AudioContext();
+  readonly #mix = new GainNode(this.#context);
+  readonly #meter = new AnalyserNode(this.#context, { fftSize: 4096 });
+  readonly #samples = new Float32Array(this.#meter.fftSize);
+  readonly #sources = new Map<MediaStreamTrack, AudioNode>();
+
+  constructor() {
+    const silence = new ConstantSourceNode(this.#context, { offset: 0 }); // a mix without any input would send no samples
+    silence.connect(this.#mix).connect(this.#meter);
+    silence.start();
+  }
+
+  /** False on a computer without any audio output, where Firefox does not start a context, and on a phone during a call. */
+  get isRunning(): boolean {
+    return this.#context.state === 'running';
+  }
+
+  listen(tracks: MediaStreamTrack[]): void {
+    for (const [track, source] of this.#sources) {
+      if (tracks.includes(track)) continue;
+      source.disconnect();
+      this.#sources.delete(track);
+    }
+    for (const track of tracks.filter(each => !this.#sources.has(each))) {
+      const source = this.#context.createMediaStreamSource(new MediaStream([track]));
+      source.connect(this.#mix);
+      this.#sources.set(track, source);
+    }
+    this.wake();
+  }
+
+  wake(): void {
+    if (!this.isRunning) this.#context.resume().catch(() => undefined);
+  }
+
+  /** Returns the track to record: the mix, or else the first source as it is. */
+  capture(): MediaStreamTrack | undefined {
+    if (!this.isRunning) return [...this.#sources.keys()][0]?.clone();
+    const destination = this.#context.createMediaStreamDestination();
+    this.#mix.connect(destination);
+    return destination.stream.getAudioTracks()[0];
+  }
+
+  /** Returns the peak of the last tenth of a second, from 0 to 1. */
+  peak(): number {
+    if (!this.isRunning) return 0;
+    this.#meter.getFloatTimeDomainData(this.#samples);
+    let peak = 0;
+    for (const sample of this.#samples) peak = Math.max(peak, Math.abs(sample));
+    return peak;
+  }
+
+  /** Plays a short tone on the speakers, and not into the mix. */
+  chime(): void {
+    const [tone, volume] = [new OscillatorNode(this.#context, { frequency: 660 }), new GainNode(this.#context, { gain: 0.2 })];
+    tone.connect(volume).connect(this.#context.destination);
+    volume.gain.setTargetAtTime(0, this.#context.currentTime + 0.2, 0.05);
+    tone.start();
+    tone.stop(this.#context.currentTime + 0.5);
+  }
+}
