@@ -4,6 +4,7 @@ import { databaseName } from './database.ts';
 export type Recording = {
   id: string;
   account: string;
+  isOfLaunch: boolean;
   title: string;
   fileName: string;
   state: 'recording' | 'stopped' | 'discarded';

@@ -16,7 +16,7 @@ const keptOf = async (account: string) => (await recordingsOf(account)).filter(e
 export async function sendLeftovers(tus = tusOfSession(signedIn()), offer: (saved: Recording) => Node = linkTo): Promise<void> {
   if (!navigator.locks) return; // without HTTPS, nothing was recorded
   wakeTabs();
-  for (const { id } of await recordingsOf(tus.account)) {
+  for (const { id } of (await recordingsOf(tus.account)).filter(each => each.isOfLaunch || !tus.isLaunch)) {
     void withLock(id, async () => {
       const recording = (await recordingsOf(tus.account)).find(each => each.id === id); // the lock's last holder has changed it
       if (recording) await send(recording, tus, offer);

@@ -99,7 +99,7 @@ export class Sender {
   async #create(): Promise<undefined> {
     const { title, fileName, uploads } = this.backlog.recording;
     const continued: Record<string, string> = uploads.length > 0 ? { continues: uploads[0] } : {};
-    const metadata = encodeMetadata({ ...this.tus.metadata, ...continued, recording: '1', title, filename: fileName });
+    const metadata = encodeMetadata({ ...continued, recording: '1', title, filename: fileName });
     const response = await this.tus.request('POST', undefined, { 'Upload-Defer-Length': '1', 'Upload-Metadata': metadata });
     const upload = response.headers.get('Location')?.split('/').at(-1);
     if (response.status !== 201 || !upload) throw await failureOf(response);

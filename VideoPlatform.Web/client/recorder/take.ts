@@ -30,7 +30,8 @@ export class Take {
     readonly onChange: () => void,
   ) {
     const [id, fileName] = [crypto.randomUUID(), `recording.${fileExtension()}`];
-    const backlog = new Backlog({ id, account: tus.account, title, fileName, state: 'recording', bytes: 0, acknowledged: 0, uploads: [] });
+    const owner = { account: tus.account, isOfLaunch: tus.isLaunch };
+    const backlog = new Backlog({ id, ...owner, title, fileName, state: 'recording', bytes: 0, acknowledged: 0, uploads: [] });
     this.sender = new Sender(backlog, tus);
     this.outcome = withLock(id, () => run(this.sender, onChange)).finally(() => this.stop());
   }

@@ -3,8 +3,8 @@ import { pageAt } from '../page.js';
 
 export type Tus = {
   account: string;
-  /** Metadata that a new upload needs. */
-  metadata: Record<string, string>;
+  /** A launch from a learning platform reaches only the recordings that were made in one. */
+  isLaunch: boolean;
   request(method: string, upload: string | undefined, headers: Record<string, string>, body?: BodyInit): Promise<Response>;
 };
 
@@ -25,7 +25,7 @@ export function tusOfSession(account: string): Tus {
   let token = document.querySelector<HTMLInputElement>(formToken)?.value ?? '';
   return {
     account,
-    metadata: {},
+    isLaunch: false,
     async request(method, upload, headers, body) {
       const attempt = () => send('/web/recordings', upload, { method, body }, { ...headers, 'X-Account': account, 'X-CSRF-Token': token });
       const response = await attempt();
@@ -39,9 +39,9 @@ export function tusOfSession(account: string): Tus {
 /** With the session of a launch from a learning platform. */
 export const tusOfLaunch = (account: string, session: string): Tus => ({
   account,
-  metadata: { lti: '1' },
+  isLaunch: true,
   request: (method, upload, headers, body) =>
-    send('/files', upload, { method, body, credentials: 'omit' }, { ...headers, 'X-Lti-Session': session }),
+    send('/api/v1/lti/session/recordings', upload, { method, body, credentials: 'omit' }, { ...headers, 'X-Lti-Session': session }),
 });
 
 export function encodeMetadata(metadata: Record<string, string>): string {

@@ -27,6 +27,8 @@ internal static class EveryPage
             "/library?status=deleted",
             "/library/captions",
             "/upload",
+            "/record",
+            $"/record?video={video}&ended=limit",
             "/imports",
             "/jobs",
             "/jobs?status=dead",
@@ -67,7 +69,7 @@ internal static class EveryPage
         var webhook = (await account.PostAsync("/api/v1/webhooks", hook)).GetProperty("id");
         await CheckAsync(visitor.Page, $"/webhooks/{webhook}", "/account/courses", "/", "/?q=7b", $"/playlists/{playlist}?q=none");
         await CheckAsync(stranger.Page, "/web/accept", "/web/verify", "/error", $"/embed/{Guid.NewGuid()}", "/shared", "/embed/shared");
-        await CheckAsync(stranger.Page, "/lti/login", "/lti/launch", "/lti/embed", "/lti/register");
+        await CheckAsync(stranger.Page, "/lti/login", "/lti/launch", "/lti/embed", "/lti/record", "/lti/register");
         using var profile = await account.Http.PutAsJsonAsync("/api/v1/profile", new { display_name = "7b" }, Ct);
         var author = (await account.GetAsync("/api/v1/auth/me")).GetProperty("id");
         await CheckAsync(visitor.Page, $"/authors/{author}", $"/embed/playlists/{playlist}");

@@ -26,6 +26,8 @@ public sealed class PseudoLocaleTests(Site site) : IClassFixture<Site>
     [InlineData("/library", "videos")]
     [InlineData("/library?view=table", "videos")]
     [InlineData("/upload")]
+    [InlineData("/record")]
+    [InlineData("/lti/record")]
     [InlineData("/imports", "imports")]
     [InlineData("/courses", "courses")]
     [InlineData("/jobs", "jobs")]

@@ -29,7 +29,14 @@ internal sealed class EngineDriver : IAsyncDisposable
 
     public RemoteWebDriver Session => _session ?? throw new InvalidOperationException("The browser is not started.");
 
-    public async Task StartAsync(Engine engine)
+    /// <summary>Variables of the browser's environment, beyond the usual ones.</summary>
+    public Dictionary<string, string> Variables { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The driver's process, whose descendants are the browser's.</summary>
+    public int Pid => _processes.Peek().Id;
+
+    /// <param name="options">Replaces those of a headless browser.</param>
+    public async Task StartAsync(Engine engine, DriverOptions? options = null)
     {
         var port = FreePorts.Tcp();
         var display = engine == Engine.WebKit ? await StartDisplayAsync() : null;
@@ -42,7 +49,7 @@ internal sealed class EngineDriver : IAsyncDisposable
         Uri address = new($"http://127.0.0.1:{port}");
         using var http = LocalClient.Create(address);
         await Poll.UntilAsync(IsListeningAsync, Timely.Within(30), $"the driver of {engine}");
-        _session = new(address, OptionsOf(engine).ToCapabilities(), Timely.Within(30));
+        _session = new(address, (options ?? OptionsOf(engine)).ToCapabilities(), Timely.Within(30));
         _session.Manage().Timeouts().AsynchronousJavaScript = Timely.Within(60);
 
         async Task<bool> IsListeningAsync()
@@ -57,6 +64,13 @@ internal sealed class EngineDriver : IAsyncDisposable
                 return false;
             }
         }
+    }
+
+    /// <summary>Kills the browser, which gets no chance to store anything.</summary>
+    public ValueTask KillAsync()
+    {
+        _session = null;
+        return DisposeAsync();
     }
 
     public async ValueTask DisposeAsync()
@@ -108,7 +122,7 @@ internal sealed class EngineDriver : IAsyncDisposable
         }
     }
 
-    private static string Find(string program) =>
+    public static string Find(string program) =>
         Executables.FindAll(program).FirstOrDefault()
         ?? throw new InvalidOperationException($"{program} is not on the PATH. Run: scripts/setup --tests --browser");
 
@@ -133,6 +147,11 @@ internal sealed class EngineDriver : IAsyncDisposable
                 ["PATH"] = "/usr/bin:/bin", // without the pinned GStreamer and its D-Bus
             },
         };
+        foreach (var (name, value) in Variables)
+        {
+            start.Environment[name] = value;
+        }
+
         var process = Process.Start(start)!;
         _processes.Push(process);
         TaskCompletionSource<string?> first = new(TaskCreationOptions.RunContinuationsAsynchronously);

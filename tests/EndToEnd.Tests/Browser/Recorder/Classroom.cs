@@ -1,0 +1,83 @@
+using System.Diagnostics;
+using EndToEnd.Tests.Browser.Engines;
+
+namespace EndToEnd.Tests.Browser.Recorder;
+
+/// <summary>
+/// A virtual display and a virtual microphone, which browsers capture like real ones. ffplay shows numbered frames in the top left
+/// corner, and beeps at every thirtieth. A browser's own fake devices would not be in step with each other.
+/// </summary>
+internal sealed class Classroom : IAsyncDisposable
+{
+    public const int FramesPerSecond = 30;
+
+    /// <summary>A frame's number is shown as this many bars, in Gray code: a torn frame is then read as one of its two halves.</summary>
+    public const int Bits = 20;
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("videoplatform-classroom-");
+    private readonly Stack<Process> _processes = [];
+
+    /// <summary>The environment in which a program finds the display and the microphone.</summary>
+    public Dictionary<string, string> Variables { get; } = new(StringComparer.Ordinal);
+
+    public async Task OpenAsync()
+    {
+        var socket = Path.Combine(_folder.FullName, "pulse");
+        var display = Start("Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-screen", "0", "640x360x24");
+        Variables["DISPLAY"] = $":{await display.StandardOutput.ReadLineAsync(Ct)}";
+        Variables["PULSE_SERVER"] = $"unix:{socket}";
+        Start(
+            "pulseaudio",
+            "-n",
+            "--exit-idle-time=-1",
+            "--use-pid-file=no",
+            "--load=module-null-sink sink_name=room norewinds=1 rate=48000",
+            "--load=module-remap-source master=room.monitor source_name=microphone source_properties=device.description=Microphone",
+            $"--load=module-native-protocol-unix socket={socket} auth-anonymous=1"
+        );
+        await Poll.UntilAsync(() => File.Exists(socket), Timely.Within(10), "PulseAudio");
+        var frames =
+            $"color=s={Bits}x2:r={FramesPerSecond},format=gray,geq=lum='255*mod(floor(N/pow(2,X))+floor(N/pow(2,X+1)),2)',"
+            + "scale=320:90:flags=neighbor,setsar=1";
+        const string Beeps = "aevalsrc='0.5*sin(2*PI*1000*t)*lt(mod(t,1),0.1)':s=48000";
+        Start("ffplay", "-v", "error", "-noborder", "-left", "0", "-top", "0", "-f", "lavfi", $"{frames}[out0];{Beeps}[out1]");
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        while (_processes.TryPop(out var process))
+        {
+            process.Kill();
+            await process.WaitForExitAsync();
+            process.Dispose();
+        }
+
+        _folder.Delete(recursive: true);
+    }
+
+    private Process Start(string program, params string[] arguments)
+    {
+        ProcessStartInfo start = new(EngineDriver.Find(program), arguments)
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            Environment =
+            {
+                ["HOME"] = _folder.FullName,
+                ["XDG_RUNTIME_DIR"] = _folder.FullName,
+                ["SDL_AUDIODRIVER"] = "pulseaudio",
+                ["SDL_RENDER_DRIVER"] = "software",
+                ["SDL_FRAMEBUFFER_ACCELERATION"] = "0",
+            },
+        };
+        foreach (var (name, value) in Variables)
+        {
+            start.Environment[name] = value;
+        }
+
+        var process = Process.Start(start)!;
+        _processes.Push(process);
+        process.BeginErrorReadLine();
+        return process;
+    }
+}
