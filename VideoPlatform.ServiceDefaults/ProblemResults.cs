@@ -23,6 +23,8 @@ public sealed class ProblemResult(
     IReadOnlyList<string>? allowed = null
 ) : IResult, IStatusCodeHttpResult
 {
+    public Problem Problem => problem;
+
     public int? StatusCode => problem.Status;
 
     public Task ExecuteAsync(HttpContext httpContext) =>

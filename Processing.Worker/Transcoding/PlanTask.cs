@@ -41,7 +41,7 @@ public sealed class PlanTask(
             : JobSettings.Transcode(options, await jobs.TranscodeConfigAsync(task, ct));
         // Viewers have the old version until a later one is complete, so that needs no opening.
         settings = settings with { Range = task.Range, OpeningSegments = task.Edit is null ? settings.OpeningSegments : 0 };
-        settings = settings with { AudioCorrection = task.AudioCorrection };
+        settings = settings with { AudioCorrection = task.AudioCorrection, EndsAtMaxDuration = task.IsRecording };
         var isSeekable = task.Job == JobKind.Ingest && task.Edit is null;
         settings = settings with { AudioPartSegments = isSeekable ? AudioPartSegments : 0 };
         var plan = await planner.PlanAsync(source.File, scratch, settings, progress, ct);

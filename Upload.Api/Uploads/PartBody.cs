@@ -64,6 +64,13 @@ internal sealed class PartBody : IDisposable
         }
     }
 
+    /// <summary>Drops the bytes after the first <paramref name="length"/>.</summary>
+    public void Truncate(long length)
+    {
+        Length = Math.Min(Length, length);
+        _file?.SetLength(Length);
+    }
+
     /// <summary>Opens the received bytes from the start, for one reader at a time.</summary>
     public Stream Open()
     {

@@ -70,6 +70,17 @@ internal sealed class SentFields(HttpContext context)
         }
     }
 
+    /// <summary>Ignores a visibility that was sent, unless it is private.</summary>
+    public void KeepPrivate()
+    {
+        if (_texts.GetValueOrDefault("visibility", "private") != "private")
+        {
+            context.Response.ReportIgnored("visibility");
+        }
+
+        (_texts["visibility"], _hasTwoVisibilities) = ("private", false);
+    }
+
     /// <param name="token">Its fields take precedence. Its holder can narrow the visibility, but not widen it.</param>
     /// <returns>Why the upload is refused, or <see langword="null"/>.</returns>
     public string? Read(UploadToken? token, out UploadFields fields)

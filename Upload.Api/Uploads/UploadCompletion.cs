@@ -122,7 +122,8 @@ internal sealed partial class UploadCompletion(
         var key = await uploads.SourceKeyAsync(videoId, ct);
         if (
             s3UploadId is not null
-            && await ListPartsAsync(videoId, key, s3UploadId, ct) is { Count: > 0 } parts
+            && await ListPartsAsync(videoId, key, s3UploadId, ct) is { Count: > 0 } listed
+            && PartsWithin(listed, bytes) is var parts
             && parts.Sum(part => part.Bytes) == bytes
         )
         {
@@ -131,6 +132,13 @@ internal sealed partial class UploadCompletion(
 
         // After the parts, because an earlier request can turn them into the object at any moment. In the other order, neither is found.
         return await objects.SizeAsync(key, ct) == bytes;
+    }
+
+    /// <summary>An upload of unknown length can end before a part that was stored, but whose offset was never committed.</summary>
+    private static List<UploadedPart> PartsWithin(IReadOnlyList<UploadedPart> listed, long bytes)
+    {
+        var partBytes = listed.MinBy(part => part.Number)!.Bytes;
+        return [.. listed.Where(part => (part.Number - 1) * partBytes < bytes)];
     }
 
     private Task<IReadOnlyList<UploadedPart>?> ListPartsAsync(Guid videoId, string key, string s3UploadId, CancellationToken ct) =>

@@ -44,6 +44,10 @@ public sealed class UploadOptions
     [Range(0.001, 24 * 30, ErrorMessage = "Uploads:SessionHours must be between 0.001 and 720 (30 days).")]
     public double SessionHours { get; set; } = 24;
 
+    /// <summary>How long a recording waits for its next PATCH, in minutes. Then the server makes a video of what it has.</summary>
+    [Range(0.01, 24 * 60, ErrorMessage = "Uploads:RecordingIdleMinutes must be between 0.01 and 1440 (a day).")]
+    public double RecordingIdleMinutes { get; set; } = 30;
+
     /// <summary>Unfinished uploads of one account; beyond it a new resumable upload gets 429.</summary>
     [Range(1, 1_000_000, ErrorMessage = "Uploads:MaxSessions must be between 1 and 1000000.")]
     public int MaxSessions { get; set; } = 1000;
@@ -63,6 +67,10 @@ public sealed class UploadOptions
     /// <summary>The largest file that a client can upload.</summary>
     /// <param name="token">The client's upload token, if any.</param>
     internal long MaxBytesOf(UploadToken? token) => Math.Min(MaxBytes, token?.MaxBytes ?? MaxBytes);
+
+    /// <param name="token">The client's upload token, if any.</param>
+    internal UploadLimits LimitsOf(UploadToken? token) =>
+        new(MaxBytesOf(token), BudgetBytes, TimeSpan.FromMinutes(Math.Min(RecordingIdleMinutes, 60 * SessionHours)), SessionLife);
 
     internal static string SizeRule(long maxBytes) => $"The file can have at most {maxBytes} bytes.";
 

@@ -30,6 +30,11 @@ internal static class ActionRoutes
         own.MapModerationActions();
         own.MapTrashActions();
         own.MapRetentionActions();
+        own.MapPost("/interrupted-recordings/dismiss", async (HttpContext context, PlatformApi api) =>
+        {
+            await api.Client.DismissInterruptedRecordingsAsync(context.RequestAborted);
+            return context.Done("Saved.");
+        });
         own.MapSelectionActions();
         MapStreams(own);
         own.MapAccountActions();

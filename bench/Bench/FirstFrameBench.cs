@@ -81,7 +81,6 @@ internal static class FirstFrameBench
         }
     }
 
-    /// <summary>Cancels the job after the first frame, and waits until its encoders have ended.</summary>
     private static async Task<(Guid Video, double Seconds)> PlayAndCancelAsync(
         Session session,
         Platform platform,
@@ -90,15 +89,23 @@ internal static class FirstFrameBench
         CancellationToken ct
     )
     {
-        var (video, seconds) = await PlayAsync(session, platform, source, ct);
+        var video = await platform.UploadAsync(source, ct);
+        var accepted = Stopwatch.GetTimestamp();
+        await ShowFirstFrameAsync(session, platform.Http, video, ct);
+        var seconds = Stopwatch.GetElapsedTime(accepted).TotalSeconds;
+        await CancelAsync(platform, jobs, video, seconds, ct);
+        return (video, seconds);
+    }
+
+    /// <summary>Cancels the job after the first frame, and waits until its encoders have ended.</summary>
+    public static async Task CancelAsync(Platform platform, JobStore jobs, Guid video, double seconds, CancellationToken ct)
+    {
         await PrintTasksAsync(platform, video, seconds, ct);
         await jobs.MoveAsync((await jobs.ListAsync(null, video, null, null, 1, ct)).Single().Id, JobTrigger.Cancelled, ct);
         if (!await ProcessTimes.WaitUntilQuietAsync(ct))
         {
             Session.Print("The machine is still busy, which slows the next measurement.");
         }
-
-        return (video, seconds);
     }
 
     private static async Task PrintTasksAsync(Platform platform, Guid video, double seconds, CancellationToken ct)
@@ -108,19 +115,12 @@ internal static class FirstFrameBench
         Session.Print($"{string.Join(", ", tasks)}, first frame {seconds:0.00}");
     }
 
-    /// <summary>Uploads a video and shows its first frame as soon as its status says that it can be played.</summary>
-    private static async Task<(Guid Video, double Seconds)> PlayAsync(
-        Session session,
-        Platform platform,
-        string source,
-        CancellationToken ct
-    )
+    /// <summary>Shows a video's first frame as soon as its status says that it can be played.</summary>
+    public static async Task ShowFirstFrameAsync(Session session, HttpClient http, Guid video, CancellationToken ct)
     {
-        var video = await platform.UploadAsync(source, ct);
-        var accepted = Stopwatch.GetTimestamp();
         while (true)
         {
-            var status = await platform.Http.GetFromJsonAsync<JsonElement>($"/video/{video}/status", ct);
+            var status = await http.GetFromJsonAsync<JsonElement>($"/video/{video}/status", ct);
             if (status.TryGetProperty("playable", out var playlist))
             {
                 await Tool.RunAsync(
@@ -132,7 +132,7 @@ internal static class FirstFrameBench
                     ],
                     ct
                 );
-                return (video, Stopwatch.GetElapsedTime(accepted).TotalSeconds);
+                return;
             }
 
             if (status.GetProperty("state").GetString() is "READY" or "FAILED")

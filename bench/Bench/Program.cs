@@ -11,6 +11,7 @@ Dictionary<string, Func<Session, CancellationToken, Task<double>>> benches = new
     ["transcode"] = TranscodeBench.RunAsync,
     ["lectures"] = LecturesBench.RunAsync,
     ["first-frame"] = FirstFrameBench.RunAsync,
+    ["recording"] = RecordingBench.RunAsync,
     ["seek"] = SeekBench.RunAsync,
     ["segments"] = SegmentsBench.RunAsync,
     ["private"] = PrivateBench.RunAsync,

@@ -25,6 +25,7 @@ using VideoPlatform.Management.PersonalData;
 using VideoPlatform.Management.Playback;
 using VideoPlatform.Management.Playlists;
 using VideoPlatform.Management.Progress;
+using VideoPlatform.Management.Recordings;
 using VideoPlatform.Management.Retention;
 using VideoPlatform.Management.Setup;
 using VideoPlatform.Management.Sharing;
@@ -48,7 +49,7 @@ public static class ManagementApi
         services.AddAudioDescriptions().AddSlides();
         services.AddGroups().AddOffers();
         services.AddLti();
-        services.AddEditing();
+        services.AddEditing().AddInterruptedRecordings();
         services.AddTrash().AddArchiving().AddRetention().AddYearEnd().AddPersonalData();
         services.AddModeration().AddUsage().AddAudit().AddSite().AddSetup();
         services.AddSingleton<SharedVideos>().AddChapters().AddAuthors().AddLanguages().AddPlaylists().AddShareLinks().AddGrants();
@@ -85,6 +86,7 @@ public static class ManagementApi
         routes.MapOffers();
         routes.MapVideos();
         routes.MapEditing();
+        routes.MapInterruptedRecordings();
         routes.MapPublicVideos();
         routes.MapCaptions();
         routes.MapAudioDescriptions();

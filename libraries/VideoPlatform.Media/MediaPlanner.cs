@@ -230,7 +230,12 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
 
         var soundEnd = (long)(audio.Select(track => track.EndSeconds).DefaultIfEmpty(0).Max() * VideoPlan.Timescale);
         var duration = Math.Round(VideoPlan.SecondsOf(Math.Max(index.Frames?.End - origin ?? 0, soundEnd)), 6);
-        if (duration > settings.MaxDurationSeconds)
+        if (duration > settings.MaxDurationSeconds && settings.EndsAtMaxDuration)
+        {
+            var end = Math.Min(settings.Range.End ?? duration, settings.Range.Start + settings.MaxDurationSeconds);
+            settings = settings with { Range = settings.Range with { End = end } };
+        }
+        else if (duration > settings.MaxDurationSeconds)
         {
             throw new MediaUnusableException($"The video lasts {duration:0} s; at most {settings.MaxDurationSeconds:0} s are accepted.");
         }

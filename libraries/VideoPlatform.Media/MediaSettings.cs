@@ -111,7 +111,13 @@ public sealed record MediaSettings
     /// <summary>Maximum width and height of a tile, in pixels.</summary>
     public int TileSize { get; init; } = 160;
 
-    public double MaxDurationSeconds { get; init; } = 12 * 3600;
+    public const int DefaultMaxDurationSeconds = 12 * 3600;
+
+    public double MaxDurationSeconds { get; init; } = DefaultMaxDurationSeconds;
+
+    /// <summary>Whether a longer source ends at <see cref="MaxDurationSeconds"/>, as a recording does. Otherwise it is refused.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool EndsAtMaxDuration { get; init; }
 
     /// <summary>
     /// Maximum number of pictures in the source: the longest video at 120 a second. Planning keeps the time of each in memory.

@@ -33,7 +33,10 @@ public static class Headers
         ["Upload-Length"] = "The upload's size in bytes.",
         ["Upload-Metadata"] = "As sent when the upload was created.",
         ["Upload-Concat"] = "As sent when the upload was created.",
-        ["Upload-Expires"] = "When an unfinished upload is removed.",
+        ["Upload-Expires"] = "When an unfinished upload is removed, or a recording is ended unless a PATCH arrives.",
+        ["Upload-Defer-Length"] = "1 while the upload's size is unknown.",
+        ["Upload-Room"] = "How many more bytes the limits and quotas allow an upload of unknown size now.",
+        ["Upload-Max-Duration"] = "The longest video, in seconds. The video of a longer recording ends there.",
         ["X-Video-Id"] = "The id of the upload's video.",
     };
 }

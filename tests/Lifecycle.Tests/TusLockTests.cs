@@ -81,7 +81,7 @@ public sealed class TusLockTests(SharedStore shared) : TwoReplicaTests(shared)
         Assert.Equal(LockHeartbeat.Wanted, await Locks.RenewAsync(id, dead, Ct));
         Assert.Equal(0, await Other.OffsetAsync(path));
         Assert.Equal(LockHeartbeat.Lost, await Locks.RenewAsync(id, dead, Ct));
-        Assert.False(await Locks.CommitAsync(id, dead, 2000, "videos/zombie", Ct));
+        Assert.False(await Locks.CommitAsync(id, dead, 2000, ["videos/zombie"], Ct));
         using var patched = await Client.PatchAsync(path, 0, file);
         await Store.SourceIsAsync(Guid.Parse(patched.Header("X-Video-Id")!), file);
     }
@@ -134,7 +134,7 @@ public sealed class TusLockTests(SharedStore shared) : TwoReplicaTests(shared)
         var path = await Client.CreateAsync(10);
         var held = (await Locks.AcquireAsync(IdOf(path), Ct))!.Value;
         var session = (await Store.Get<UploadSessions>().FindAsync(IdOf(path), Ct))!;
-        Assert.True(await Locks.CommitLastAsync(session, held, TimeSpan.FromHours(1), Ct));
+        Assert.True(await Locks.CommitLastAsync(session, held, TimeSpan.FromHours(1), isInterrupted: false, Ct));
         Task<HttpResponseMessage>[] requests =
         [
             Other.TusAsync("HEAD", path, null),

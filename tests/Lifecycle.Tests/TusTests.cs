@@ -20,7 +20,7 @@ public sealed class TusTests(SharedStore shared) : TwoReplicaTests(shared, ("Upl
                 "1.0.0",
                 "1.0.0",
                 $"{64 << 20}",
-                "creation,creation-with-upload,expiration,checksum,termination,concatenation",
+                "creation,creation-with-upload,creation-defer-length,expiration,checksum,termination,concatenation",
                 "md5,sha1,sha256"
             ),
             (

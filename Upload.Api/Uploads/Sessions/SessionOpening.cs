@@ -16,7 +16,16 @@ internal sealed record SessionRequest(
     string? Concat = null,
     string? IdempotencyKey = null,
     UploadToken? Token = null
-);
+)
+{
+    /// <summary>Whether the length is unknown. <see cref="TotalBytes"/> is then 0.</summary>
+    public bool IsDeferred { get; init; }
+
+    public bool IsRecording { get; init; }
+
+    /// <summary>The ended recording that this one begins with.</summary>
+    public UploadSession? Continues { get; init; }
+}
 
 /// <param name="IsContinued">Whether the session is that of an earlier request with the same upload token.</param>
 internal readonly record struct OpenedSession(UploadSession? Session, ProblemResult? Refusal, bool IsContinued = false)
@@ -31,12 +40,16 @@ internal readonly record struct OpenedSession(UploadSession? Session, ProblemRes
 internal sealed class SessionOpening(
     UploadStore uploads,
     UploadSessions sessions,
+    Recordings recordings,
     UploadRemoval removal,
     ObjectStore objects,
     IOptions<UploadOptions> options,
     IOptions<PartOptions> parts
 )
 {
+    /// <summary>The most that an upload of unknown length is prepared for: its parts then fit into memory.</summary>
+    private const long DeferredBytes = (8L << 20) * Lifecycle.Contracts.Limits.S3MaximumParts;
+
     /// <summary>
     /// Opens a session, or returns the one that was opened with the same Idempotency-Key, or for the same file with the same upload token.
     /// </summary>
@@ -91,11 +104,16 @@ internal sealed class SessionOpening(
             request.OwnerId,
             request.Kind,
             request.TotalBytes,
-            parts.Value.PartBytes(request.TotalBytes),
+            parts.Value.PartBytes(request.IsDeferred ? Math.Min(options.Value.MaxBytes, DeferredBytes) : request.TotalBytes),
             request.Metadata,
             request.Concat,
             request.IdempotencyKey
-        );
+        )
+        {
+            IsDeferred = request.IsDeferred,
+            EndsAfter = request.IsRecording ? options.Value.LimitsOf(null).Idle : null,
+            CopiedBytes = request.Continues?.TotalBytes ?? 0,
+        };
         var isPartial = request.Kind == UploadKind.Partial;
         // A finished upload can be queried for as long as it could take.
         var use = request.Token is { } issued ? new UploadTokenUse(issued.Id, 2 * options.Value.SessionLife, issued.Replaces) : null;
@@ -103,8 +121,11 @@ internal sealed class SessionOpening(
         var outcome = OpenOutcome.TakenOver;
         try
         {
-            var s3Upload = await objects.BeginUploadAsync(ObjectKeys.Upload(session.VideoId, use?.Replaces), ct);
-            var life = options.Value.SessionLife;
+            var replaces = use?.Replaces ?? request.Continues?.TargetId;
+            await (request.IsRecording ? recordings.BeginAsync(session.VideoId, replaces, ct) : Task.CompletedTask);
+            var s3Upload = await objects.BeginUploadAsync(ObjectKeys.Upload(session.VideoId, replaces), ct);
+            // A recording is ended long before it expires, even if the platform was stopped for weeks.
+            var life = options.Value.SessionLife + (request.IsRecording ? Recordings.KeptFor : TimeSpan.Zero);
             // A final upload is created in one request, which renews a short lease.
             var lease = request.Kind == UploadKind.Final ? uploads.Lease : life;
             outcome = await sessions.OpenAsync(session, token, s3Upload, life, lease, ct);
@@ -129,9 +150,12 @@ internal sealed class SessionOpening(
     }
 
     private static OpenedSession Repeated(UploadSession earlier, SessionRequest request) =>
-        IsSame(earlier, request) ? new(earlier, null) : OpenedSession.Refused(Problems.IdempotencyReused);
+        IsSame(earlier, request) || (request.Continues is { } ended && earlier.IsRecording && earlier.Replaces == ended.TargetId)
+            ? new(earlier, null)
+            : OpenedSession.Refused(Problems.IdempotencyReused);
 
     private static bool IsSame(UploadSession earlier, SessionRequest request) =>
         (earlier.Kind, earlier.TotalBytes, earlier.FileName, earlier.Metadata)
-        == (request.Kind, request.TotalBytes, request.FileName, request.Metadata);
+        == (request.Kind, request.TotalBytes, request.FileName, request.Metadata)
+        && earlier.IsDeferred == request.IsDeferred;
 }

@@ -3,10 +3,6 @@ using Upload.Api.Uploads.Tokens;
 
 namespace Upload.Api.Uploads.Tus;
 
-/// <summary>The result of a PATCH.</summary>
-/// <param name="Offset">Durable, even if there is a problem.</param>
-internal readonly record struct TusWritten(long Offset, Problem? Problem);
-
 /// <summary>Handles PATCH, and the bytes in the body of a creation.</summary>
 internal sealed class TusAppending(UploadSessions sessions, TusLocks locks, TusStores stores, PartConcurrencyLimit limit)
 {
@@ -26,6 +22,11 @@ internal sealed class TusAppending(UploadSessions sessions, TusLocks locks, TusS
         if (!TusHeaders.TryNumber(request, TusHeaders.UploadOffset, out var offset) || offset is null)
         {
             return Problems.MalformedHeader.ToResult($"{TusHeaders.UploadOffset} is required: the number of bytes uploaded so far.");
+        }
+
+        if (!TusHeaders.TryNumber(request, TusHeaders.UploadLength, out var length))
+        {
+            return Problems.MalformedHeader.ToResult(TusHeaders.LengthRule);
         }
 
         if (!TusHeaders.TryChecksum(request, out var checksum))
@@ -66,7 +67,25 @@ internal sealed class TusAppending(UploadSessions sessions, TusLocks locks, TusS
             return Problems.UploadLocked.ToResult();
         }
 
-        return Answer(context.Response, now, await AppendAsync(context, now, held, checksum), Status204NoContent);
+        if (now is { IsRecording: true, IsOpen: false } && (TusHeaders.HasBody(request) || length > now.TotalBytes))
+        {
+            TusAnswers.Describe(context.Response, now, null);
+            return Problems.StateConflict.ToResult("The recording has ended. Send further bytes in one that continues it.");
+        }
+
+        var limits = stores.Options.Value.LimitsOf(uploader.Token);
+        var written = length is { } bytes ? await SetLengthAsync(now, held, bytes, limits, ct) : new(now);
+        if (written.Refusal is null && held is not null && now.IsOpen && !now.HasAllBytes)
+        {
+            var appended = await AppendAsync(context, written.Session, held, limits, checksum);
+            written = appended is { Refusal: null, Room: null } ? appended with { Room = written.Room } : appended;
+        }
+        else if (written.Refusal is null && request.ContentLength > 0)
+        {
+            return Problems.TooLarge.ToResult();
+        }
+
+        return Answer(context.Response, written, Status204NoContent);
     }
 
     /// <summary>
@@ -76,6 +95,7 @@ internal sealed class TusAppending(UploadSessions sessions, TusLocks locks, TusS
         HttpContext context,
         Uploader uploader,
         UploadSession session,
+        UploadRoom? room,
         Digest? checksum,
         CancellationToken ct
     )
@@ -91,95 +111,94 @@ internal sealed class TusAppending(UploadSessions sessions, TusLocks locks, TusS
         }
 
         var written = now is { IsOpen: true, Received: 0 }
-            ? await AppendAsync(context, now, held, checksum)
-            : new(now?.Received ?? 0, null);
-        return Answer(
-            context.Response,
-            session,
-            written.Problem == Problems.ChecksumMismatch ? written : written with { Problem = null },
-            Status201Created
-        );
+            ? await AppendAsync(context, now, held!, stores.Options.Value.LimitsOf(uploader.Token), checksum)
+            : new(now ?? session);
+        var refusal = written.Refusal?.Problem == Problems.ChecksumMismatch ? written.Refusal : null;
+        return refusal ?? Answer(context.Response, new(written.Session, Room: written.Room ?? room), Status201Created);
     }
 
     public static bool HasOffsetType(HttpRequest request) =>
         request.ContentType?.Split(';')[0].Trim().Equals(TusHeaders.OffsetOctetStream, StringComparison.OrdinalIgnoreCase) == true;
 
-    private static IResult Answer(HttpResponse response, UploadSession session, TusWritten written, int status)
+    private static IResult Answer(HttpResponse response, TusWritten written, int status)
     {
-        if (written.Problem is { } problem)
+        // A refusal at a limit says what was kept. After any other, the client must ask.
+        if (written.Refusal is null || written.Room is not null)
         {
-            return problem.ToResult();
+            response.Headers[TusHeaders.UploadOffset] = written.Session.Received.ToString();
+            TusAnswers.Describe(response, written.Session, written.Room);
         }
 
-        response.Headers[TusHeaders.UploadOffset] = written.Offset.ToString();
-        TusRoutes.Describe(response, session with { Received = written.Offset });
-        return TypedResults.StatusCode(status);
+        return written.Refusal ?? (IResult)TypedResults.StatusCode(status);
     }
 
-    /// <param name="held">The lock, or <see langword="null"/> if the upload already has all its bytes.</param>
-    private async Task<TusWritten> AppendAsync(HttpContext context, UploadSession session, TusLock? held, Digest? checksum)
+    /// <summary>Gives an upload the length that a PATCH names.</summary>
+    private async Task<TusWritten> SetLengthAsync(UploadSession session, TusLock? held, long length, UploadLimits limits, CancellationToken ct)
     {
-        var room = session.TotalBytes - session.Received;
-        if (context.Request.ContentLength is { } length && length > room)
+        if (!session.IsDeferred)
         {
-            return new(session.Received, Problems.TooLarge);
+            var rule = $"{TusHeaders.UploadLength} is {session.TotalBytes}, and cannot change.";
+            return new(session, length == session.TotalBytes ? null : Problems.MalformedHeader.ToResult(rule));
         }
 
-        if (held is null || room == 0)
+        if (length < session.Received)
         {
-            return new(session.Received, null);
+            return new(session, Problems.MalformedHeader.ToResult($"{TusHeaders.UploadLength} is less than {TusHeaders.UploadOffset}."));
+        }
+
+        if (length == 0)
+        {
+            return new(session, Problems.EmptyFile.ToResult());
+        }
+
+        // A length that equals the offset is committed with the video, because a client takes it to mean that the video exists.
+        var known = session with { TotalBytes = length, IsDeferred = false };
+        if (length == session.Received)
+        {
+            return new(known, Room: new(length, UploadBound.FileSize));
+        }
+
+        return await stores.Reservations.ReserveAsync(session, held!.Token, length, isLength: true, limits, ct) switch
+        {
+            null => new(session, Problems.UploadLocked.ToResult()),
+            var (room, _) when length <= room.MaxBytes => new(known, Room: room),
+            // A recording goes on until its bytes reach the limit.
+            var (room, _) => new(session, session.IsRecording ? null : TusAnswers.Refusal(room, stores.Time), room),
+        };
+    }
+
+    private async Task<TusWritten> AppendAsync(HttpContext context, UploadSession session, TusLock held, UploadLimits limits, Digest? checksum)
+    {
+        var room = session.IsDeferred ? long.MaxValue : session.TotalBytes - session.Received;
+        if (context.Request.ContentLength > room)
+        {
+            return new(session, Problems.TooLarge.ToResult());
         }
 
         context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = null; // the size is checked here
-        return checksum is null
-            ? await WriteAsync(session, held, context.Request.Body)
-            : await StagedAsync(context.Request, session, held, checksum);
-    }
-
-    private async Task<TusWritten> StagedAsync(HttpRequest request, UploadSession session, TusLock held, Digest checksum)
-    {
-        if (request.ContentLength > StagedBytes)
+        if (checksum is null)
         {
-            return new(session.Received, Problems.TooLarge);
+            return await TusPatch.WriteAsync(session, held, context.Request.Body, limits, stores);
         }
 
+        if (context.Request.ContentLength > StagedBytes)
+        {
+            return new(session, Problems.TooLarge.ToResult());
+        }
+
+        using PartBody staged = new(Math.Min(context.Request.ContentLength ?? StagedBytes, room));
+        return await StageAsync(new(context.Request.Body, held.Stop), staged, checksum) is { } problem
+            ? new(session, problem.ToResult())
+            : await TusPatch.WriteAsync(session, held, staged.Open(), limits, stores);
+    }
+
+    private static async Task<Problem?> StageAsync(ArrivingBody body, PartBody staged, Digest checksum)
+    {
         using RunningDigests digests = new([checksum]);
-        using PartBody staged = new(Math.Min(request.ContentLength ?? StagedBytes, session.TotalBytes - session.Received));
-        ArrivingBody body = new(request.Body, held.Stop);
         await staged.FillAsync(new HashingStream(body, digests), CancellationToken.None);
-        if (staged.IsFull && await body.ReadAsync(new byte[1], CancellationToken.None) > 0)
-        {
-            return new(session.Received, Problems.TooLarge);
-        }
-
-        if (body.End != BodyEnd.Whole)
-        {
-            return new(session.Received, Problems.UploadLocked); // an incomplete body cannot be verified, so none of it is kept
-        }
-
-        return digests.Match([checksum])
-            ? await WriteAsync(session, held, staged.Open())
-            : new(session.Received, Problems.ChecksumMismatch);
-    }
-
-    private async Task<TusWritten> WriteAsync(UploadSession session, TusLock held, Stream source)
-    {
-        ArrivingBody body = new(source, held.Stop);
-        using var within = CancellationTokenSource.CreateLinkedTokenSource(held.Lost);
-        await using TusPatch patch = new(session, held.Token, stores, within);
-        try
-        {
-            var problem = await patch.WriteAsync(body);
-            var isStopped = body.End == BodyEnd.Stopped && patch.Offset < session.TotalBytes;
-            return new(patch.Offset, problem ?? (isStopped ? Problems.UploadLocked : null));
-        }
-        catch (LockLostException)
-        {
-            return new(patch.Offset, Problems.UploadLocked);
-        }
-        catch (OperationCanceledException) when (within.IsCancellationRequested)
-        {
-            return new(patch.Offset, held.Lost.IsCancellationRequested ? Problems.UploadLocked : Problems.Unavailable);
-        }
+        return staged.IsFull && await body.ReadAsync(new byte[1], CancellationToken.None) > 0 ? Problems.TooLarge
+            : body.End != BodyEnd.Whole ? Problems.UploadLocked // an incomplete body cannot be verified, so none of it is kept
+            : digests.Match([checksum]) ? null
+            : Problems.ChecksumMismatch;
     }
 }

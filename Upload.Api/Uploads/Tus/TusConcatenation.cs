@@ -50,11 +50,13 @@ internal sealed class TusConcatenation(
             return await RepeatedAsync(pieces, concat, ct);
         }
 
-        if (pieces.FirstOrDefault(piece => piece.Received < piece.TotalBytes) is { } unfinished)
+        if (pieces.FirstOrDefault(piece => !piece.HasAllBytes) is { } unfinished)
         {
             return OpenedSession.Refused(
                 Problems.UploadIncomplete,
-                $"/files/{unfinished.Id} has only {unfinished.Received} of {unfinished.TotalBytes} bytes. Finish it first."
+                unfinished.IsDeferred
+                    ? $"/files/{unfinished.Id} has no {TusHeaders.UploadLength} yet. Finish it first."
+                    : $"/files/{unfinished.Id} has only {unfinished.Received} of {unfinished.TotalBytes} bytes. Finish it first."
             );
         }
 

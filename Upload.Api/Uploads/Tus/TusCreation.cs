@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Http.Features;
 using Upload.Api.Uploads.Sessions;
 using Upload.Api.Uploads.Tokens;
 
@@ -9,14 +8,19 @@ internal sealed class TusCreation(
     SessionOpening opening,
     TusAppending appending,
     TusConcatenation concatenation,
-    UploadCompletion completion
+    TusRecordings recordings,
+    UploadCompletion completion,
+    UploadReservations reservations,
+    UploadRemoval removal,
+    IOptions<UploadOptions> options,
+    TimeProvider time
 )
 {
     public async Task<IResult> CreateAsync(HttpContext context, Uploader uploader, CancellationToken ct)
     {
         var request = context.Request;
         SentFields sent = new(context);
-        if (!TusHeaders.TryMetadata(request, sent, out var metadata, out var fileName))
+        if (!TusHeaders.TryMetadata(request, sent, out var metadata))
         {
             return Problems.MalformedHeader.ToResult(
                 $"{TusHeaders.UploadMetadata} must be a comma-separated list of different keys with base64 values."
@@ -31,10 +35,16 @@ internal sealed class TusCreation(
             );
         }
 
-        if (!TusHeaders.TryNumber(request, TusHeaders.UploadLength, out var length) || request.Headers.ContainsKey(TusHeaders.DeferLength))
+        if (!TusHeaders.TryNumber(request, TusHeaders.UploadLength, out var length))
+        {
+            return Problems.MalformedHeader.ToResult(TusHeaders.LengthRule);
+        }
+
+        var isDeferred = request.Headers.TryGetValue(TusHeaders.DeferLength, out var defer);
+        if (isDeferred && (defer != "1" || length is not null || pieces is { Count: > 0 }))
         {
             return Problems.MalformedHeader.ToResult(
-                $"{TusHeaders.UploadLength} must be the upload's size in bytes. {TusHeaders.DeferLength} is not supported."
+                $"{TusHeaders.DeferLength} must be 1. Omit it with {TusHeaders.UploadLength}, and for a final upload."
             );
         }
 
@@ -46,6 +56,16 @@ internal sealed class TusCreation(
         if (pieces is not null && uploader.Caller is null)
         {
             return Problems.Forbidden.ToResult($"An upload token makes one upload. Send the file without {TusHeaders.UploadConcat}.");
+        }
+
+        if (TusRecordings.Refuse(metadata, uploader, isDeferred, isConcatenated: pieces is not null) is { } unfit)
+        {
+            return unfit;
+        }
+
+        if (metadata.IsRecording)
+        {
+            sent.KeepPrivate();
         }
 
         if (sent.Read(uploader.Token, out var fields) is { } refusal)
@@ -67,8 +87,8 @@ internal sealed class TusCreation(
                         uploader.Caller!,
                         pieces,
                         request.Headers[TusHeaders.UploadConcat].ToString(),
-                        metadata,
-                        fileName,
+                        metadata.Header,
+                        metadata.FileName,
                         fields,
                         ct
                     )
@@ -76,41 +96,59 @@ internal sealed class TusCreation(
                 : Problems.MalformedHeader.ToResult($"Omit {TusHeaders.UploadLength} for a final upload.");
         }
 
-        if (length is not { } bytes)
+        if (length is null && !isDeferred)
         {
-            return Problems.MalformedHeader.ToResult($"{TusHeaders.UploadLength} is required.");
+            return Problems.MalformedHeader.ToResult($"{TusHeaders.UploadLength} or {TusHeaders.DeferLength} is required.");
         }
 
-        if (bytes == 0)
+        if (length == 0)
         {
             return Problems.EmptyFile.ToResult();
         }
 
-        var hasBody =
-            request.ContentLength is > 0
-            || (request.ContentLength is null && context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true);
-        if (hasBody && !TusAppending.HasOffsetType(request))
+        if (TusHeaders.HasBody(request) && !TusAppending.HasOffsetType(request))
         {
             return Problems.UnsupportedMediaType.ToResult($"Send Content-Type: {TusHeaders.OffsetOctetStream}, or no body.");
         }
 
-        var kind = pieces is null ? UploadKind.Tus : UploadKind.Partial;
-        var opened = await opening.OpenAsync(
-            new(uploader.OwnerId, kind, fileName, bytes, fields, metadata, pieces is null ? null : "partial", Token: uploader.Token),
-            ct
-        );
-        if (opened.Session is { } found && await completion.WaitIfCompletingAsync(found, ct) is { } unfinished)
+        var (kind, concat) = pieces is null ? (UploadKind.Tus, null) : (UploadKind.Partial, "partial");
+        SessionRequest wanted = new(uploader.OwnerId, kind, metadata.FileName, length ?? 0, fields, metadata.Header, concat)
+        {
+            Token = uploader.Token,
+            IsDeferred = isDeferred,
+            IsRecording = metadata.IsRecording,
+        };
+        var opened = metadata.Continues is { } ended ? await recordings.OpenAsync(wanted, ended, ct) : await opening.OpenAsync(wanted, ct);
+        return opened.Session is null ? opened.Refusal! : await BeginAsync(context, uploader, opened, checksum, ct);
+    }
+
+    private async Task<IResult> BeginAsync(HttpContext context, Uploader uploader, OpenedSession opened, Digest? checksum, CancellationToken ct)
+    {
+        var session = opened.Session!;
+        if (await completion.WaitIfCompletingAsync(session, ct) is { } unfinished)
         {
             return unfinished;
         }
 
+        var room = session.IsDeferred ? await reservations.RoomAsync(session, options.Value.LimitsOf(uploader.Token), ct) : null;
+        if (room?.MaxBytes <= session.CopiedBytes)
+        {
+            await removal.AbortAsync(session.VideoId, session.UploadToken ?? 0);
+            return TusAnswers.Refusal(room, time);
+        }
+
+        if (session.CopiedBytes > 0)
+        {
+            return Answer(context.Response, await recordings.CopyAsync(uploader, session, ct), room);
+        }
+
         // The body has the file's first bytes, which a continued upload may have already. The answer says where to go on.
-        return opened is { Session: { } session, IsContinued: false } && hasBody
-            ? await appending.AppendFirstAsync(context, uploader, session, checksum, ct)
-            : Answer(context.Response, opened);
+        return !opened.IsContinued && TusHeaders.HasBody(context.Request)
+            ? await appending.AppendFirstAsync(context, uploader, session, room, checksum, ct)
+            : Answer(context.Response, opened, room);
     }
 
-    private static IResult Answer(HttpResponse response, OpenedSession opened)
+    private static IResult Answer(HttpResponse response, OpenedSession opened, UploadRoom? room = null)
     {
         if (opened.Session is not { } session)
         {
@@ -118,12 +156,12 @@ internal sealed class TusCreation(
         }
 
         response.Headers.Location = $"/files/{session.Id}";
-        if (opened.IsContinued)
+        if (opened.IsContinued || session.IsDeferred)
         {
             response.Headers[TusHeaders.UploadOffset] = session.Received.ToString();
         }
 
-        TusRoutes.Describe(response, session);
+        TusAnswers.Describe(response, session, room);
         return TypedResults.StatusCode(Status201Created);
     }
 }

@@ -2,9 +2,17 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Lifecycle.Contracts.Media;
+using Microsoft.AspNetCore.Http.Features;
 using VideoPlatform.Management.Requests;
 
 namespace Upload.Api.Uploads.Tus;
+
+/// <summary>What Upload-Metadata says about the upload, beside the video's fields.</summary>
+/// <param name="Header">As it was sent, for the answers to HEAD.</param>
+/// <param name="FileName">The value of the key <c>filename</c> or <c>name</c>.</param>
+/// <param name="IsRecording">Whether it has the key <c>recording</c>, with any value.</param>
+/// <param name="Continues">The value of the key <c>continues</c>.</param>
+internal readonly record struct TusMetadata(string? Header, string? FileName, bool IsRecording, string? Continues);
 
 /// <summary>
 /// The protocol's headers. Each <c>Try</c> method returns <see langword="false"/> if the header is invalid, and yields
@@ -18,6 +26,7 @@ internal static class TusHeaders
     public const string Readable =
         "Location, Retry-After, Tus-Resumable, Tus-Version, Tus-Extension, Tus-Max-Size, Tus-Checksum-Algorithm, "
         + "Upload-Offset, Upload-Length, Upload-Metadata, Upload-Expires, Upload-Concat, X-Video-Id, "
+        + "Upload-Defer-Length, Upload-Room, Upload-Max-Duration, "
         + Headers.IgnoredFields;
 
     public const string Resumable = "Tus-Resumable";
@@ -28,10 +37,12 @@ internal static class TusHeaders
     public const string UploadConcat = "Upload-Concat";
     public const string UploadExpires = "Upload-Expires";
     public const string DeferLength = "Upload-Defer-Length";
+    public const string Room = "Upload-Room";
+    public const string MaxDuration = "Upload-Max-Duration";
     public const string MethodOverride = "X-HTTP-Method-Override";
     public const string VideoId = "X-Video-Id";
 
-    public const string Extensions = "creation,creation-with-upload,expiration,checksum,termination,concatenation";
+    public const string Extensions = "creation,creation-with-upload,creation-defer-length,expiration,checksum,termination,concatenation";
     public const string OffsetOctetStream = "application/offset+octet-stream";
 
     /// <summary>Maximum pieces of one final upload. Their addresses must fit into the 16 KiB that the gateway allows a header.</summary>
@@ -46,7 +57,13 @@ internal static class TusHeaders
 
     public static string Algorithms { get; } = string.Join(',', _algorithms.Keys);
 
+    public static string LengthRule => $"{UploadLength} must be the upload's size in bytes.";
+
     public static string ChecksumRule { get; } = $"{UploadChecksum} must be an algorithm ({Algorithms}), a space and the digest in base64.";
+
+    public static bool HasBody(HttpRequest request) =>
+        request.ContentLength is > 0
+        || (request.ContentLength is null && request.HttpContext.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true);
 
     public static bool TryNumber(HttpRequest request, string name, out long? number)
     {
@@ -66,11 +83,9 @@ internal static class TusHeaders
     }
 
     /// <summary>Parses pairs of a unique key and a base64 value, which can be empty.</summary>
-    /// <param name="metadata">The header as it was sent, for the answers to HEAD.</param>
-    /// <param name="fileName">The value of the key <c>filename</c> or <c>name</c>.</param>
-    public static bool TryMetadata(HttpRequest request, SentFields fields, out string? metadata, out string? fileName)
+    public static bool TryMetadata(HttpRequest request, SentFields fields, out TusMetadata metadata)
     {
-        (metadata, fileName) = (null, null);
+        metadata = default;
         if (request.Headers[UploadMetadata].ToString() is not { Length: > 0 } text)
         {
             return true;
@@ -98,8 +113,9 @@ internal static class TusHeaders
             }
         }
 
-        metadata = text;
-        fileName = FileNames.Clean(ReadFields(pairs, fields));
+        var isRecording = pairs.Remove("recording");
+        pairs.Remove("continues", out var continues);
+        metadata = new(text, FileNames.Clean(ReadFields(pairs, fields)), isRecording, continues);
         return true;
     }
 

@@ -67,7 +67,7 @@ internal sealed class TusLocks(UploadLocks locks, UploadSessions sessions, IHost
         {
             if (await locks.AcquireAsync(id, ct) is { } token)
             {
-                return new(id, token, locks, time, lifetime.ApplicationStopping);
+                return Hold(id, token);
             }
 
             if (time.GetElapsedTime(started) > _waitFor || await sessions.FindAsync(id, ct) is null)
@@ -78,6 +78,9 @@ internal sealed class TusLocks(UploadLocks locks, UploadSessions sessions, IHost
             await Task.Delay(_look, time, ct);
         }
     }
+
+    /// <summary>Keeps a lock that was just acquired.</summary>
+    public TusLock Hold(Guid id, long token) => new(id, token, locks, time, lifetime.ApplicationStopping);
 
     /// <summary>Waits until no request writes to the upload, so that its offset remains valid until the next PATCH.</summary>
     /// <returns>The session and whether its offset is final, or <see langword="null"/> if the session no longer exists.</returns>
@@ -93,5 +96,5 @@ internal sealed class TusLocks(UploadLocks locks, UploadSessions sessions, IHost
         return await sessions.FindAsync(session.Id, ct) is { } now ? (now, held is not null || IsSettled(now)) : null;
     }
 
-    private static bool IsSettled(UploadSession session) => !session.IsOpen || session.Received == session.TotalBytes;
+    private static bool IsSettled(UploadSession session) => !session.IsOpen || session.HasAllBytes;
 }

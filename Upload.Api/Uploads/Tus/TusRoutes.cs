@@ -11,6 +11,7 @@ namespace Upload.Api.Uploads.Tus;
 /// <item>X-HTTP-Method-Override replaces the request's method.</item>
 /// <item>OPTIONS returns version, extensions, maximum upload size and checksum algorithms.</item>
 /// <item>POST creates an upload (Upload-Length, Upload-Metadata): 201 with Location. Its body, if any, is the first PATCH.</item>
+/// <item>With Upload-Defer-Length: 1 instead, HEAD has that header until a PATCH gives Upload-Length, which then cannot change.</item>
 /// <item>HEAD returns the durable offset, never from a cache. It ends a PATCH that is still hanging.</item>
 /// <item>PATCH appends application/offset+octet-stream (else 415) at Upload-Offset (else 409): 204 with the new offset.</item>
 /// <item>Bytes that arrived before a PATCH was interrupted are kept.</item>
@@ -20,7 +21,8 @@ namespace Upload.Api.Uploads.Tus;
 /// <item>Upload-Concat: partial uploads are not videos. The final one is finished when created, and accepts no PATCH (403).</item>
 /// </list>
 /// Beyond the protocol, everything except OPTIONS needs an account or an upload token, 423 means that another request does not release the
-/// upload, and X-Video-Id names the video. Upload-Defer-Length is not supported, and Upload-Concat not with an upload token.
+/// upload, and X-Video-Id names the video. Upload-Concat is not supported with an upload token. Upload-Room, Upload-Max-Duration and
+/// recordings are ours (ADR 89).
 /// </summary>
 public static class TusRoutes
 {
@@ -44,7 +46,10 @@ public static class TusRoutes
             .AddSingleton<TusAppending>()
             .AddSingleton<PieceCopy>()
             .AddSingleton<TusConcatenation>()
-            .AddSingleton<TusCreation>();
+            .AddSingleton<TusRecordings>()
+            .AddSingleton<TusCreation>()
+            .AddSingleton<AbandonedRecordings>()
+            .AddPeriodicService<AbandonedRecordings>("abandoned recordings", TimeSpan.FromSeconds(2), (each, ct) => each.PassAsync(ct));
 
     /// <summary>Adds Tus-Resumable to every answer under <c>/files</c>, including those of rate limits and the exception handler.</summary>
     public static WebApplication UseTusVersion(this WebApplication app)
@@ -87,14 +92,21 @@ public static class TusRoutes
             .Describe("tusCreate", "Create an upload", HttpMethods.Post)
             .Note("With an upload token, a repeated request for the same file continues the token's upload.")
             .Note("Upload-Offset says where.")
+            .Note("A recording is private, and becomes a video even if it reaches a limit or its client disappears.")
             .Reads(_version)
-            .Header(TusHeaders.UploadLength, "The upload's size in bytes; omitted for a final upload.")
-            .Header(TusHeaders.UploadMetadata, "Keys with base64 values: `filename`, `title`, `description`, `tags`, `visibility`.")
+            .Header(TusHeaders.UploadLength, "The upload's size in bytes; omitted for a final upload, and while it is unknown.")
+            .Header(TusHeaders.DeferLength, "1 if the size is unknown. A later PATCH gives it.")
+            .Header(
+                TusHeaders.UploadMetadata,
+                "Keys with base64 values: `filename`, `title`, `description`, `tags`, `visibility`. The key `recording` marks a recording; "
+                    + "`continues` is the id of an ended one that it begins with."
+            )
             .Header(TusHeaders.UploadConcat, "`partial`, or `final;` followed by the addresses of the partial uploads to join.")
             .Reads(_checksum)
             .Takes(new(TusHeaders.OffsetOctetStream), optional: true)
             .Returns(201, "Created. The bytes of a body, if any, are already appended.")
             .WithHeaders(Headers.Location, TusHeaders.Resumable, TusHeaders.UploadOffset, TusHeaders.UploadExpires, TusHeaders.VideoId)
+            .WithHeaders(TusHeaders.DeferLength, TusHeaders.Room, TusHeaders.MaxDuration)
             .Fails(Problems.EmptyFile, Problems.MalformedHeader, Problems.Forbidden, Problems.UnknownUpload, Problems.UploadIncomplete)
             .Fails(
                 Problems.StateConflict,
@@ -104,7 +116,7 @@ public static class TusRoutes
                 Problems.TooLarge
             )
             .Fails(Problems.UnsupportedMediaType, Problems.UploadLocked, Problems.QuotaExceeded, Problems.ChecksumMismatch)
-            .Fails(Problems.InsufficientStorage, Problems.InvalidField);
+            .Fails(Problems.InsufficientStorage, Problems.StorageQuotaExceeded, Problems.InvalidField, Problems.UpgradeUnfinished);
 
         var upload = files.Map("/{fileId}", OnFileAsync).IsDataPlane();
         upload
@@ -113,36 +125,30 @@ public static class TusRoutes
             .Returns(200, "In the headers.")
             .WithHeaders(TusHeaders.Resumable, TusHeaders.UploadOffset, TusHeaders.UploadLength, TusHeaders.UploadMetadata)
             .WithHeaders(TusHeaders.UploadConcat, TusHeaders.UploadExpires, TusHeaders.VideoId)
+            .WithHeaders(TusHeaders.DeferLength, TusHeaders.Room, TusHeaders.MaxDuration)
             .Fails(Problems.UnknownTusVersion, Problems.UploadLocked);
         upload
             .Describe("tusAppend", "Append bytes; the last ones make the video", HttpMethods.Patch)
+            .Note("Bytes beyond Upload-Room are refused. A recording then keeps what fits, and ends.")
             .Reads(_version)
             .Header(TusHeaders.UploadOffset, "The number of bytes uploaded so far.", required: true)
+            .Header(TusHeaders.UploadLength, "The size of an upload that was created without one. The body can be empty.")
             .Reads(_checksum)
             .Takes(new(TusHeaders.OffsetOctetStream))
             .Returns(204, "The bytes are stored durably.")
             .WithHeaders(TusHeaders.Resumable, TusHeaders.UploadOffset, TusHeaders.UploadExpires, TusHeaders.VideoId)
+            .WithHeaders(TusHeaders.UploadLength, TusHeaders.DeferLength, TusHeaders.Room, TusHeaders.MaxDuration)
+            .Fails(Problems.EmptyFile, Problems.StateConflict, Problems.QuotaExceeded)
+            .Fails(Problems.InsufficientStorage, Problems.StorageQuotaExceeded)
             .Fails(Problems.MalformedHeader, Problems.Forbidden, Problems.OffsetConflict, Problems.UnknownTusVersion, Problems.TooLarge)
             .Fails(Problems.UnsupportedMediaType, Problems.UploadLocked, Problems.ChecksumMismatch, Problems.NothingReplaced);
         upload
             .Describe("tusTerminate", "Terminate an upload", HttpMethods.Delete)
+            .Note("A recording can be discarded for 30 days after it has ended. That deletes its video permanently.")
             .Reads(_version)
             .Returns(204, "The upload and its bytes are removed.")
             .WithHeaders(TusHeaders.Resumable)
             .Fails(Problems.StateConflict, Problems.UnknownTusVersion, Problems.UploadLocked);
-    }
-
-    internal static void Describe(HttpResponse response, UploadSession session)
-    {
-        if (session.IsOpen && session.Received < session.TotalBytes)
-        {
-            response.Headers[TusHeaders.UploadExpires] = session.ExpiresAt.ToString("R");
-        }
-
-        if (session.Kind != UploadKind.Partial)
-        {
-            response.Headers[TusHeaders.VideoId] = session.TargetId.ToString();
-        }
     }
 
     private static async Task<IResult> OnCollectionAsync(
@@ -160,7 +166,8 @@ public static class TusRoutes
         UploadSessions sessions,
         TusLocks locks,
         TusAppending appending,
-        UploadCompletion completion,
+        TusRecordings recordings,
+        TusStores stores,
         UploadRemoval removal,
         IOptions<UploadOptions> options,
         CancellationToken ct
@@ -182,7 +189,8 @@ public static class TusRoutes
 
         return MethodOf(context.Request) switch
         {
-            "HEAD" => await HeadAsync(context.Response, session, locks, completion, ct),
+            "HEAD" => await HeadAsync(context.Response, session, options.Value.LimitsOf(uploader.Token), locks, stores, ct),
+            "DELETE" when session.IsRecording => await recordings.DiscardAsync(session, ct),
             "DELETE" => await TerminateAsync(session, sessions, locks, removal, ct),
             _ => await appending.PatchAsync(context, uploader, session, ct),
         };
@@ -191,8 +199,9 @@ public static class TusRoutes
     private static async Task<IResult> HeadAsync(
         HttpResponse response,
         UploadSession session,
+        UploadLimits limits,
         TusLocks locks,
-        UploadCompletion completion,
+        TusStores stores,
         CancellationToken ct
     )
     {
@@ -206,17 +215,17 @@ public static class TusRoutes
             return Problems.UploadLocked.ToResult();
         }
 
-        if (await completion.WaitIfCompletingAsync(now, ct) is { } unfinished)
+        if (await stores.Completion.WaitIfCompletingAsync(now, ct) is { } unfinished)
         {
             return unfinished;
         }
 
         response.Headers.CacheControl = "no-store";
         response.Headers[TusHeaders.UploadOffset] = now.Received.ToString();
-        response.Headers[TusHeaders.UploadLength] = now.TotalBytes.ToString();
+        response.Headers[TusHeaders.UploadLength] = now.IsDeferred ? null : now.TotalBytes.ToString();
         response.Headers[TusHeaders.UploadMetadata] = now.Metadata;
         response.Headers[TusHeaders.UploadConcat] = now.Concat;
-        Describe(response, now);
+        TusAnswers.Describe(response, now, now.IsDeferred ? await stores.Reservations.RoomAsync(now, limits, ct) : null);
         return TypedResults.Ok();
     }
 

@@ -24,6 +24,8 @@ public sealed partial class ClockSteps(LifecycleDatabase database, ILogger<Clock
         ("webhook_deliveries", "due"),
         ("idempotency_keys", "lease_until"),
         ("upload_sessions", "lock_until"),
+        ("upload_sessions", "ends_at"),
+        ("upload_sessions", "mail_due"),
         ("rate_buckets", "full_at"),
         ("rate_buckets", "seen_at"),
         ("sweeps", "due"),

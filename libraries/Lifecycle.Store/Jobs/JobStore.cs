@@ -300,7 +300,8 @@ public sealed class JobStore(LifecycleDatabase database)
                 insert into jobs (id, video_id, kind, state, priority, version, config, request_key, trace_parent, is_idle, sends_webhooks,
                     edit, source_key, range_start, range_end, audio_correction)
                 select $1, $2, $3, $4, $5, $6, $7::jsonb, $8, $9, $13, $14,
-                    lower($16), coalesce($17, p.source_key), coalesce($18, p.range_start, 0), coalesce($19, p.range_end), $20::jsonb
+                    lower($16), coalesce($17, p.source_key, case when v.state <> 'READY' then v.source_key end),
+                    coalesce($18, p.range_start, 0), coalesce($19, p.range_end), $20::jsonb
                 from videos v left join video_versions p on p.video_id = v.id and p.version = v.version and $16::text is null
                 where v.id = $2 returning *)
             insert into tasks (id, job_id, video_id, kind, ordinal, state, priority, job_sequence, owner, is_idle, needs)

@@ -160,6 +160,27 @@ public sealed class Quotas(LifecycleDatabase database, QuotaPolicy policy)
         }
     }
 
+    /// <summary>Returns the bytes that the account's other uploads of the day leave for one that is open.</summary>
+    /// <returns>Null if there is no such quota.</returns>
+    internal async Task<(long Bytes, DateTimeOffset ResetsAt)?> LeftForAsync(
+        NpgsqlConnection connection,
+        Guid userId,
+        Guid videoId,
+        CancellationToken ct
+    ) =>
+        policy.DailyBytes == 0
+            ? null
+            : await connection.FirstAsync(
+                $"""
+                select coalesce(sum(coalesce(v.source_bytes, s.total_size, 0)), 0)::bigint, max(day.begins) + interval '24 hours'
+                from {Day} left join videos v on v.owner_id = $1 and v.id <> $3 and {Today}
+                left join upload_sessions s on s.video_id = v.id and v.state = 'UPLOADING'
+                """,
+                [userId, policy.ResetHour, videoId],
+                row => (policy.DailyBytes - row.GetInt64(0), row.GetFieldValue<DateTimeOffset>(1)),
+                ct
+            );
+
     private async Task AdmitAmountAsync(LifecycleTransaction transaction, Guid userId, CancellationToken ct)
     {
         await transaction.LockAccountAsync(userId, ct);

@@ -17,6 +17,8 @@ internal static class StorageQuotas
             and (select sum(deleted) from account_usage where owner_id = $1) > $2
         """;
 
+    private const string Quota = $"select bytes from storage_quotas where owner_id in ($1, {NoOwner}) order by owner_id desc limit 1";
+
     /// <summary>Checks the usage with the transaction's own changes. Must come last before the commit, because it takes a lock.</summary>
     /// <param name="spareBytes">What must still be free.</param>
     /// <exception cref="StorageQuotaException">The quota would be exceeded.</exception>
@@ -36,14 +38,13 @@ internal static class StorageQuotas
     /// <returns>Why the change does not fit, or null if it does.</returns>
     public static async Task<string?> RefusalAsync(LifecycleTransaction transaction, Guid? ownerId, long spareBytes, CancellationToken ct)
     {
-        const string Quota = $"select bytes from storage_quotas where owner_id in ($1, {NoOwner}) order by owner_id desc limit 1";
         var connection = transaction.Connection;
         if (ownerId is not { } owner || await connection.ScalarAsync<long>(Quota, [owner], ct) is not (> 0 and var quota))
         {
             return null;
         }
 
-        await connection.ExecuteAsync("select pg_advisory_xact_lock(hashtextextended($1, 0))", [$"storage of {owner}"], ct);
+        await LockAsync(connection, owner, ct);
         var needed = await UsedAsync(connection, owner, ct) + spareBytes;
         var trashed = await connection.ScalarAsync<long>(Trashed, [owner, quota], ct);
         return needed + Math.Max(0, trashed - quota) <= quota ? null
@@ -51,6 +52,18 @@ internal static class StorageQuotas
             : $"The account would store at least {needed:N0} bytes; its quota is {quota:N0}. "
                 + "Delete videos or unfinished uploads, or ask an admin for more.";
     }
+
+    /// <summary>Makes other transactions wait that add to what the account stores.</summary>
+    public static Task LockAsync(NpgsqlConnection connection, Guid ownerId, CancellationToken ct) =>
+        connection.ExecuteAsync("select pg_advisory_xact_lock(hashtextextended($1, 0))", [$"storage of {ownerId}"], ct);
+
+    /// <returns>The bytes that still fit, negative beyond the quota; or <see langword="null"/> without a quota.</returns>
+    public static async Task<long?> FreeAsync(NpgsqlConnection connection, Guid ownerId, CancellationToken ct) =>
+        await connection.ScalarAsync<long>(Quota, [ownerId], ct) is > 0 and var quota
+            ? quota
+                - await UsedAsync(connection, ownerId, ct)
+                - Math.Max(0, await connection.ScalarAsync<long>(Trashed, [ownerId, quota], ct) - quota)
+            : null;
 
     /// <summary>Returns the bytes that count. A final tus upload adds none to those of its partial uploads.</summary>
     public static Task<long> UsedAsync(NpgsqlConnection connection, Guid ownerId, CancellationToken ct) =>

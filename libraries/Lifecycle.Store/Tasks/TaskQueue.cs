@@ -64,6 +64,9 @@ public sealed record ClaimedTask(
     /// <summary>The tracks for which viewers have moved it ahead. Empty if it runs in its own place.</summary>
     public IReadOnlyList<string> WantedTracks { get; init; } = [];
 
+    /// <summary>Whether the video was uploaded as a tus recording.</summary>
+    public bool IsRecording { get; init; }
+
     /// <summary>Whether a viewer's request is waiting for it.</summary>
     public bool IsAwaited { get; init; }
 
@@ -77,6 +80,7 @@ public sealed record ClaimedTask(
         t.id as task_id, t.job_id, t.video_id, t.kind, t.ordinal, t.attempt, j.version, t.lease_token, j.trace_parent, j.kind as job,
         t.slots, j.priority, j.source_key as replacement_key, j.range_start as range, j.range_end, j.edit, j.audio_correction,
         now() - t.run_after as waited, {TaskQueue.IsAwaited} as is_awaited, t.output::text as earlier_output,
+        (select is_tus_recording from videos recorded where recorded.id = t.video_id) as is_recording,
         case when t.wanted_at is null then array[]::text[] else t.wanted_tracks end as wanted_tracks
         """;
 

@@ -22,6 +22,9 @@ public sealed class UploadLocks(LifecycleDatabase database, UploadStore uploads)
 
     public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>SQL: all $3 bytes are in whole parts.</summary>
+    private const string HasAllBytes = "received = $3, total_size = $3, is_deferred = false, tail_key = null, earlier_tails = '{}'";
+
     /// <returns>Null if another request holds the lock. It is asked to release it.</returns>
     public async Task<long?> AcquireAsync(Guid id, CancellationToken ct)
     {
@@ -65,32 +68,67 @@ public sealed class UploadLocks(LifecycleDatabase database, UploadStore uploads)
             ct
         );
 
+    /// <summary>Locks a recording that the server must end. If that fails, it is due again a minute later.</summary>
+    /// <returns>Its session and the lock's token, or <see langword="null"/> if none is due.</returns>
+    public Task<(Guid Id, long Token)?> ClaimAbandonedAsync(CancellationToken ct) =>
+        database.Source.FirstAsync<(Guid, long)?>(
+            """
+            update upload_sessions set lock_token = nextval('lease_tokens'), lock_until = now() + $1, lock_wanted = false,
+                ends_at = now() + interval '1 minute'
+            where id = (select id from upload_sessions where ends_at < now() and (lock_token is null or lock_until < now())
+                order by ends_at limit 1 for update skip locked)
+            returning id, lock_token
+            """,
+            [Lease],
+            row => (row.GetGuid(0), row.GetInt64(1)),
+            ct
+        );
+
     /// <summary>Records that the upload is durable up to <paramref name="received"/>, in whole parts and the tail.</summary>
+    /// <param name="tails">The objects with the bytes after the last whole part, in order.</param>
     /// <returns>False if the lock was lost. The offset is then unchanged.</returns>
-    public async Task<bool> CommitAsync(Guid id, long token, long received, string? tailKey, CancellationToken ct) =>
+    public async Task<bool> CommitAsync(Guid id, long token, long received, string[] tails, CancellationToken ct) =>
         await database.Source.ExecuteAsync(
-            "update upload_sessions set received = $3, tail_key = $4 where id = $1 and lock_token = $2",
-            [id, token, received, tailKey],
+            "update upload_sessions set received = $3, tail_key = $4, earlier_tails = $5 where id = $1 and lock_token = $2",
+            [id, token, received, tails.LastOrDefault(), tails.SkipLast(1).ToArray()],
             ct
         ) == 1;
 
-    /// <summary>Records the last byte in the same transaction that moves the video to COMPLETING.</summary>
+    /// <summary>Records the last byte of a partial upload, and with it the length.</summary>
+    /// <returns>False if the lock was lost.</returns>
+    public async Task<bool> CommitPieceAsync(UploadSession session, long token, CancellationToken ct) =>
+        await database.Source.ExecuteAsync(
+            $"update upload_sessions set {HasAllBytes} where id = $1 and lock_token = $2",
+            [session.Id, token, session.TotalBytes],
+            ct
+        ) == 1;
+
+    /// <summary>Records the last byte and the length in the same transaction that moves the video to COMPLETING.</summary>
+    /// <param name="isInterrupted">Whether the server ends a recording without its client. The owner is then notified.</param>
     /// <returns>False if the lock or the session was lost.</returns>
-    public async Task<bool> CommitLastAsync(UploadSession session, long token, TimeSpan life, CancellationToken ct) =>
+    public async Task<bool> CommitLastAsync(UploadSession session, long token, TimeSpan life, bool isInterrupted, CancellationToken ct) =>
         await uploads.BytesSentAsync(
             session.VideoId,
             session.UploadToken ?? 0,
             session.TotalBytes,
             null,
             async transaction =>
-                await transaction.Connection.ExecuteAsync(
-                    """
-                    update upload_sessions set received = total_size, tail_key = null, expires_at = now() + $3
-                    where id = $1 and lock_token = $2
-                    """,
-                    [session.Id, token, life],
-                    ct
-                ) == 1,
+            {
+                if (session is { IsRecording: true, Replaces: { } videoId })
+                {
+                    await Recordings.WithdrawNoticesAsync(transaction.Connection, session.OwnerId, videoId, ct);
+                }
+
+                return await transaction.Connection.ExecuteAsync(
+                        $"""
+                        update upload_sessions set {HasAllBytes}, expires_at = now() + $4, ends_at = null, idempotency_key = null,
+                            interrupted_at = case when $5 then now() end, mail_due = case when $5 then now() end
+                        where id = $1 and lock_token = $2
+                        """,
+                        [session.Id, token, session.TotalBytes, life, isInterrupted],
+                        ct
+                    ) == 1;
+            },
             ct
         ) == TransitionOutcome.Moved;
 }

@@ -31,10 +31,21 @@ public sealed record NewSession(
     string? Metadata = null,
     string? Concat = null,
     string? IdempotencyKey = null
-);
+)
+{
+    /// <summary>Whether the length is unknown. <see cref="TotalBytes"/> is then 0.</summary>
+    public bool IsDeferred { get; init; }
+
+    /// <summary>For a recording: the time after which the server ends it, unless a PATCH arrives.</summary>
+    public TimeSpan? EndsAfter { get; init; }
+
+    /// <inheritdoc cref="UploadSession.CopiedBytes"/>
+    public long CopiedBytes { get; init; }
+}
 
 /// <summary>A resumable upload and its video.</summary>
 /// <param name="VideoId">After a concatenation, partial uploads have the video of the final one.</param>
+/// <param name="TotalBytes">The length. While that is unknown: the bytes that are reserved so far.</param>
 /// <param name="Received">Durable bytes: the offset of a tus upload, otherwise the sum of the parts.</param>
 /// <param name="TailKey">The object with the bytes after the last whole part, if any.</param>
 /// <param name="UploadToken">The fencing token of the video's upload; null once it is UPLOADED.</param>
@@ -59,6 +70,23 @@ public sealed record UploadSession(
     /// <summary>The video whose file this upload replaces, or <see langword="null"/> if it makes a new video.</summary>
     public Guid? Replaces { get; init; }
 
+    /// <summary>Whether the length is still unknown (tus: Upload-Defer-Length).</summary>
+    public bool IsDeferred { get; init; }
+
+    /// <summary>Whether what has arrived becomes a video at a limit, or if the client disappears.</summary>
+    public bool IsRecording { get; init; }
+
+    /// <summary>When the server ends an unfinished recording, unless a PATCH arrives.</summary>
+    public DateTimeOffset? EndsAt { get; init; }
+
+    /// <summary>The length of the recording that this one continues, and begins with.</summary>
+    public long CopiedBytes { get; init; }
+
+    /// <summary>The objects with the bytes between the last whole part and <see cref="TailKey"/>, in order.</summary>
+    public string[] EarlierTails { get; init; } = [];
+
+    public bool HasAllBytes => !IsDeferred && Received == TotalBytes;
+
     /// <summary>The video that clients see.</summary>
     public Guid TargetId => Replaces ?? VideoId;
 
@@ -69,7 +97,8 @@ public sealed record UploadSession(
     public bool IsOpen => State == VideoState.Uploading;
 
     /// <summary>Only the last part can be smaller than the others.</summary>
-    public int BytesOfPart(int number) => (int)Math.Min(PartBytes, TotalBytes - ((number - 1L) * PartBytes));
+    public int BytesOfPart(int number) =>
+        IsDeferred ? PartBytes : (int)Math.Min(PartBytes, TotalBytes - ((number - 1L) * PartBytes));
 }
 
 /// <param name="ETag">MD5 of the part in hexadecimal.</param>

@@ -15,15 +15,19 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
             else s.received end
         """;
 
-    private const string Select = $"""
+    internal const string Select = $"""
         select s.id, s.video_id, s.owner_id, s.kind, v.file_name, s.total_size as total_bytes, s.part_size as part_bytes,
             {Received} as received, s.tail_key, s.metadata, s.concat, s.expires_at, coalesce(r.state, v.state) as state,
-            v.upload_token, v.s3_upload_id, v.replaces
+            v.upload_token, v.s3_upload_id, v.replaces, s.is_deferred, v.is_tus_recording as is_recording, s.ends_at, s.copied_bytes,
+            s.earlier_tails
         from upload_sessions s join videos v on v.id = s.video_id
         left join videos r on r.id = v.replaces and v.state = 'DELETED' and r.owner_id = s.owner_id
             and not {VersionJobs.ReplacedNothingSql}
         where coalesce(r.state, v.state) not in ('ABORTING', 'DELETED')
         """;
+
+    /// <summary>Release 1.0.0 would take the reserved bytes for the length, and remove a recording when it expires.</summary>
+    private static readonly GuardedFeature _unknownLength = new("recordings and uploads of unknown length", 5);
 
     /// <summary>Opens the session of a video that <see cref="UploadStore"/> began.</summary>
     /// <param name="uploadToken">The video's fencing token.</param>
@@ -38,6 +42,11 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
     )
     {
         await using var transaction = await database.BeginAsync(ct);
+        if (session.IsDeferred || session.EndsAfter is not null)
+        {
+            await transaction.UseAsync(_unknownLength, ct);
+        }
+
         if (
             await transaction.Connection.ExecuteAsync(
                 "update videos set s3_upload_id = $3, upload_lease = now() + $4 where id = $1 and upload_token = $2",
@@ -53,8 +62,9 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
             await transaction.Connection.ExecuteAsync(
                 """
                 insert into upload_sessions
-                    (id, video_id, owner_id, kind, total_size, part_size, metadata, concat, idempotency_key, expires_at)
-                values ($1, $2, $3, $4, $5, $6, $7, $8, $9, now() + $10)
+                    (id, video_id, owner_id, kind, total_size, part_size, metadata, concat, idempotency_key, expires_at,
+                    is_deferred, ends_at, copied_bytes)
+                values ($1, $2, $3, $4, $5, $6, $7, $8, $9, now() + $10, $11, now() + $12::interval, $13)
                 on conflict (owner_id, idempotency_key) where idempotency_key is not null do nothing
                 """,
                 [
@@ -68,6 +78,9 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
                     session.Concat,
                     session.IdempotencyKey,
                     life,
+                    session.IsDeferred,
+                    session.EndsAfter,
+                    session.CopiedBytes,
                 ],
                 ct
             ) == 0
@@ -303,7 +316,7 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
         }
     }
 
-    private static UploadSession Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<UploadSession>());
+    internal static UploadSession Map(NpgsqlDataReader row) => row.Map(rows => rows.GetRowParser<UploadSession>());
 
     private static SessionPart MapPart(NpgsqlDataReader row) =>
         new(row.GetInt32(0), row.GetInt64(1), row.GetString(2), row.GetFieldValue<DateTimeOffset>(3));

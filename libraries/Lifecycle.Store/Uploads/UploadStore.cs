@@ -17,6 +17,8 @@ public static class UploadStoreServices
             .AddStore<UploadStore>()
             .AddStore<UploadSessions>()
             .AddStore<UploadLocks>()
+            .AddStore<UploadReservations>()
+            .AddStore<Recordings>()
             .AddStore<UploadTokens>()
             .AddStore<IdempotencyStore>();
 }
@@ -338,9 +340,15 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
     /// The bytes that count towards the storage budget: kept sources and job outputs, also of videos that can be restored, and what open
     /// sessions have announced.
     /// </summary>
-    public async Task<long> StoredBytesAsync(CancellationToken ct) =>
+    public async Task<long> StoredBytesAsync(CancellationToken ct)
+    {
+        await using var connection = await database.Source.OpenConnectionAsync(ct);
+        return await StoredBytesAsync(connection, ct);
+    }
+
+    internal static async Task<long> StoredBytesAsync(NpgsqlConnection connection, CancellationToken ct) =>
         (long)
-            await database.Source.ScalarAsync<decimal>(
+            await connection.ScalarAsync<decimal>(
                 """
                 select (coalesce(sum(amount), 0)
                     + coalesce((

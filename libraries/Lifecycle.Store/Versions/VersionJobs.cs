@@ -58,7 +58,12 @@ internal static class VersionJobs
     {
         var video = await transaction.LockVideoAsync(videoId, ct);
         await transaction.SweepAsync(videoId, ct);
-        if (video is not { State: VideoState.Ready } || video.OwnerId != upload.OwnerId)
+        var continues = await transaction.Connection.ScalarAsync<bool>("select is_tus_recording from videos where id = $1", [upload.Id], ct);
+        if (
+            video is null
+            || video.OwnerId != upload.OwnerId
+            || !(continues ? VideoLifecycle.IsVisible(video.State) : video.State == VideoState.Ready)
+        )
         {
             return;
         }
@@ -75,33 +80,88 @@ internal static class VersionJobs
             [videoId, upload.Id],
             ct
         );
-        // Captions that were sent for a file that has failed, or was the wrong one, are for its successor.
-        await transaction.Connection.ExecuteAsync(
-            """
-            update captions c set source_key = $3 from video_sources s
-            where c.video_id = $1 and c.source_key = $2 and s.video_id = $1 and s.source_key = $2 and not s.was_served
-            """,
-            [
-                videoId,
-                await PendingEdits.FindAsync(transaction, videoId, ct) is { Kind: EditKind.Replace } pending
-                    ? pending.Content.SourceKey
-                    : null,
-                key,
-            ],
-            ct
-        );
-        var jobId = await StartAsync(transaction, video, EditKind.Replace, new(key, SourceRange.Whole, AudioCorrection.None), ct);
-        await transaction.Connection.ExecuteAsync(
-            "update jobs set removes_older = (select removes_older from videos where id = $2) where id = $1",
-            [jobId, upload.Id],
-            ct
-        );
+        if (video.State == VideoState.Ready)
+        {
+            await ReplaceAsync(transaction, video, upload.Id, key!, continues, ct);
+        }
+        else
+        {
+            await RestartAsync(transaction, video, key!, ct);
+        }
+
         if (upload.OwnerId is { } issuer && transaction.Actor is { UserId: null })
         {
             transaction.ActingAs(issuer);
         }
 
         await transaction.AuditAsync("video.replace", videoId, [("upload", $"{upload.Id}")], ct);
+    }
+
+    /// <param name="continues">Whether the file begins with the video's own. Its times are then the same, and what was cut stays cut.</param>
+    private static async Task ReplaceAsync(
+        LifecycleTransaction transaction,
+        LockedVideo video,
+        Guid uploadId,
+        string key,
+        bool continues,
+        CancellationToken ct
+    )
+    {
+        var pending = await PendingEdits.FindAsync(transaction, video.Id, ct);
+        // Captions that were sent for a file that has failed, or was the wrong one, are for its successor.
+        await transaction.Connection.ExecuteAsync(
+            """
+            update captions c set source_key = $3 from video_sources s
+            where c.video_id = $1 and c.source_key = $2 and s.video_id = $1 and s.source_key = $2 and not s.was_served
+            """,
+            [video.Id, pending is { Kind: EditKind.Replace } ? pending.Content.SourceKey : null, key],
+            ct
+        );
+        VersionContent content = new(key, SourceRange.Whole, AudioCorrection.None);
+        if (continues)
+        {
+            var served = await transaction.Connection.FirstAsync(
+                $"select {VersionContent.ColumnsOf("p")} from video_versions p where p.video_id = $1 and p.version = $2",
+                [video.Id, video.Version],
+                row => VersionContent.Read(row, 0),
+                ct
+            );
+            content = (pending?.Content ?? served ?? content) with { SourceKey = key };
+        }
+
+        var jobId = await StartAsync(transaction, video, EditKind.Replace, content, ct);
+        await transaction.Connection.ExecuteAsync(
+            "update jobs set removes_older = (select removes_older from videos where id = $2) where id = $1",
+            [jobId, uploadId],
+            ct
+        );
+    }
+
+    /// <summary>Begins a video that has no version yet again, from another file.</summary>
+    private static async Task RestartAsync(LifecycleTransaction transaction, LockedVideo video, string key, CancellationToken ct)
+    {
+        // No transition leads from DELETED to FAILED, so the cancelled job does not fail the video.
+        await DiscardAsync(transaction, video with { State = VideoState.Deleted }, ct);
+        if (video.State == VideoState.Failed)
+        {
+            await transaction.MoveAsync(video, VideoTrigger.Retried, null, ct);
+        }
+
+        // Players can have segments of the cancelled job, so the new one gets another version.
+        var version = await transaction.Connection.ScalarAsync<int>(
+            """
+            with moved as (
+                update captions c set source_key = $2 from videos v
+                where v.id = $1 and c.video_id = $1 and c.source_key = coalesce(v.source_key, '')),
+            switched as (
+                update videos v set source_key = $2, source_bytes = s.bytes, source_sha256 = s.sha256
+                from video_sources s where v.id = $1 and s.video_id = $1 and s.source_key = $2)
+            select max(version) + 1 from jobs where video_id = $1
+            """,
+            [video.Id, key],
+            ct
+        );
+        await JobStore.InsertAsync(transaction, video, JobTrigger.Created, new(JobKind.Ingest, version), ct);
     }
 
     /// <summary>

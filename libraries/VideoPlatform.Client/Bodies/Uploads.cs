@@ -31,3 +31,8 @@ public sealed record UploadTokenInfo(Guid Id, long MaxBytes, string? Title, Date
 
 /// <param name="Bytes">Includes what an earlier attempt has transferred.</param>
 public sealed record TransferProgress(long Bytes, long TotalBytes);
+
+/// <summary>A recording whose client disappeared, and of which the server has made a video.</summary>
+public sealed record InterruptedRecording(Guid VideoId, string Title, DateTimeOffset EndedAt);
+
+public sealed record InterruptedRecordingList(IReadOnlyList<InterruptedRecording> Recordings);

@@ -10,6 +10,13 @@ public sealed partial class VideoPlatformClient
 
     public Task AbortUploadAsync(Guid uploadId, CancellationToken ct = default) => RunAsync(new(Delete, $"/api/v1/uploads/{uploadId}"), ct);
 
+    public async Task<IReadOnlyList<InterruptedRecording>> ListInterruptedRecordingsAsync(CancellationToken ct = default) =>
+        (await SendAsync<InterruptedRecordingList>(new(Get, "/api/v1/interrupted-recordings"), ct)).Recordings;
+
+    /// <summary>Empties that list. The videos stay.</summary>
+    public Task DismissInterruptedRecordingsAsync(CancellationToken ct = default) =>
+        RunAsync(new(Delete, "/api/v1/interrupted-recordings"), ct);
+
     /// <summary>Lets a browser upload one video, or a new file for an existing one.</summary>
     public Task<IssuedUploadToken> CreateUploadTokenAsync(
         long? maxBytes = null,

@@ -111,13 +111,18 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
         );
     }
 
-    /// <summary>The new fencing token refuses clients that are still sending. Upload cleanup then removes what they have sent.</summary>
+    /// <summary>
+    /// The new fencing token refuses clients that are still sending. Upload cleanup then removes what they have sent. A recording is ended
+    /// instead, and shares the fate of the account's videos.
+    /// </summary>
     private Task<int> EndUploadsAsync(CancellationToken ct) =>
         ExecuteAsync(
             """
-            with unissued as (delete from upload_tokens where owner_id = $1)
+            with unissued as (delete from upload_tokens where owner_id = $1),
+            ended as (
+                update upload_sessions set ends_at = now(), lock_token = null, lock_until = null where owner_id = $1 and ends_at is not null)
             update videos set upload_token = nextval('lease_tokens'), upload_lease = now()
-            where owner_id = $1 and state = 'UPLOADING' and upload_lease > now()
+            where owner_id = $1 and state = 'UPLOADING' and upload_lease > now() and not is_tus_recording
             """,
             ct
         );

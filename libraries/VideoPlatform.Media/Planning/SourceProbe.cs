@@ -184,7 +184,7 @@ internal sealed class SourceProbe(FfmpegRunner ffmpeg, MediaSettings settings, s
                 )
             : new MediaUnusableException("Not a video: the file has no picture and no sound.");
         }
-        if (probe.DurationSeconds > settings.MaxDurationSeconds && !Normalizer.JoinsTimes(probe))
+        if (probe.DurationSeconds > settings.MaxDurationSeconds && !settings.EndsAtMaxDuration && !Normalizer.JoinsTimes(probe))
         {
             throw new MediaUnusableException(
                 $"The video lasts {probe.DurationSeconds:0} s; at most {settings.MaxDurationSeconds:0} s are accepted."

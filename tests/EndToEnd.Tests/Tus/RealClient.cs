@@ -35,6 +35,17 @@ public sealed class RealClient(Platform platform) : IAsyncLifetime
         await CheckAsync(await client.FinishAsync());
     }
 
+    [Theory]
+    [InlineData(2_000_000)]
+    [InlineData(3 << 20, Traits = ["Category", "Long"])] // the stream ends with a chunk
+    public async Task It_uploads_a_stream_of_unknown_length(int chunk)
+    {
+        using var client = await TusClient.StartAsync(Upload(chunk) with { Streamed = true });
+        var lines = await client.FinishAsync();
+        Assert.DoesNotContain(lines, line => line.GetProperty("event").GetString() == "retry");
+        await CheckAsync(lines);
+    }
+
     [Fact]
     public async Task It_pauses_and_goes_on_from_the_address_that_it_kept()
     {

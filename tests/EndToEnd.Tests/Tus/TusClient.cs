@@ -13,7 +13,8 @@ internal sealed record TusUpload(
     int ChunkSize,
     int Parallel = 1,
     int? PauseAfter = null,
-    bool DataDuringCreation = false
+    bool DataDuringCreation = false,
+    bool Streamed = false
 );
 
 /// <summary>Runs one upload with tus-js-client in Node.</summary>

@@ -1,8 +1,10 @@
 // Uploads a file with tus-js-client. The argument has the options. Each event is written to standard output as a line of JSON.
 //   node upload.mjs '{"endpoint":"...","apiKey":"...","file":"...","storage":"...","chunkSize":1048576,"parallel":1,"pauseAfter":3}'
 // pauseAfter: aborts after this many chunks and resumes from the stored address, as after a restart of the client.
+// streamed: reads the file as a stream of unknown length.
 import { createReadStream, statSync } from 'node:fs';
 import { basename } from 'node:path';
+import { PassThrough } from 'node:stream';
 import * as tus from 'tus-js-client';
 
 const asked = JSON.parse(process.argv[2]);
@@ -13,11 +15,12 @@ let chunks = 0;
 function upload(onChunk) {
   let one;
   const done = new Promise((resolve, reject) => {
-    one = new tus.Upload(createReadStream(asked.file), {
+    one = new tus.Upload(asked.streamed ? createReadStream(asked.file).pipe(new PassThrough()) : createReadStream(asked.file), {
       endpoint: asked.endpoint,
       headers: { 'X-API-Key': asked.apiKey },
       metadata: { filename: basename(asked.file), filetype: 'video/mp4' },
-      uploadSize: asked.parallel > 1 ? undefined : statSync(asked.file).size, // it refuses the option where it takes the size of each piece itself
+      uploadLengthDeferred: asked.streamed,
+      uploadSize: asked.parallel > 1 || asked.streamed ? undefined : statSync(asked.file).size, // it refuses the option where it takes the size of each piece itself
       chunkSize: asked.chunkSize,
       parallelUploads: asked.parallel,
       uploadDataDuringCreation: asked.dataDuringCreation === true,

@@ -206,6 +206,8 @@ public sealed partial class BadInputTests(SharedStore shared) : IClassFixture<Sh
             { "POST", "/api/v1/videos/{videoId}/publish" },
             { "GET", "/api/v1/videos/duplicates" },
             { "GET", "/api/v1/retention/warnings" },
+            { "GET", "/api/v1/interrupted-recordings" },
+            { "DELETE", "/api/v1/interrupted-recordings" },
             { "GET", "/api/v1/profile/data" },
             { "GET", "/api/v1/retention" },
             { "PATCH", "/api/v1/retention" },

@@ -53,6 +53,29 @@ public sealed class ClientTests(SharedStore shared) : IClassFixture<SharedStore>
         Assert.Equal(await File.ReadAllBytesAsync(path), stored.ToArray());
     }
 
+    [Theory]
+    [InlineData(5 << 20)]
+    [InlineData((5 << 20) + 1000)]
+    public async Task A_stream_of_unknown_length_is_uploaded_although_responses_are_lost(int bytes)
+    {
+        var (file, patches) = (SessionClient.Random(bytes), 0);
+        var lossy = Through(
+            async (request, send) =>
+            {
+                var response = await send();
+                return request.Method == HttpMethod.Patch && patches++ % 3 == 0 ? throw new HttpRequestException() : response;
+            }
+        );
+
+        var video = await lossy.UploadStreamAsync(new MemoryStream(file), new("Été", Tags: ["a,b"], Visibility: "private"));
+
+        Assert.Equal(("Été", "a,b", "private"), (video.Title, video.Tags.Single(), video.Visibility));
+        await shared.Store.SourceIsAsync(video.Id, file);
+        await Assert.ThrowsAsync<IOException>(() => _client.UploadStreamAsync(new BreakingStream(file)));
+        await Assert.ThrowsAsync<InvalidDataException>(() => _client.UploadStreamAsync(Stream.Null));
+        Assert.Equal(1, await shared.Store.ScalarAsync<long>("select count(*) from videos where owner_id = $1", _account.UserId));
+    }
+
     [Fact]
     public async Task A_changed_file_is_a_new_upload_even_under_the_same_key()
     {

@@ -88,7 +88,7 @@ internal static class Adaptation
             with parts as (delete from upload_parts p using upload_sessions s where s.id = p.session_id and s.video_id = $1),
             sessions as (
                 update upload_sessions set received = 0, tail_key = null, lock_token = null, lock_until = null, lock_wanted = false,
-                    expires_at = expires_at + (now() - $3)
+                    earlier_tails = '{}', expires_at = expires_at + (now() - $3)
                 where video_id = $1)
             update videos set s3_upload_id = $2, upload_lease = upload_lease + (now() - $3) where id = $1
             """,

@@ -7,12 +7,23 @@ internal static class LibraryCommands
 {
     public static Command Upload()
     {
-        Argument<string[]> sources = new("source") { Description = "Files, folders or URLs", Arity = ArgumentArity.OneOrMore };
+        Argument<string[]> sources = new("source") { Description = "Files, folders or URLs; or - for standard input", Arity = ArgumentArity.OneOrMore };
         Option<bool> wait = new("--wait") { Description = "Wait until the videos are ready" };
         Option<bool> again = new("--again") { Description = "Also upload what is there already" };
         Option<bool> dryRun = new("--dry-run") { Description = "Only list what each file would become, and why one is left out" };
         sources.Validators.Add(given =>
         {
+            if (given.Tokens is [{ Value: "-" }])
+            {
+                return;
+            }
+
+            if (given.Tokens.Any(token => token.Value == "-"))
+            {
+                given.AddError("Upload standard input (-) without other sources.");
+                return;
+            }
+
             // A misspelled --visibility must not publish the other files.
             if (given.Tokens.FirstOrDefault(token => token.Value.StartsWith('-') && !Path.Exists(token.Value)) is { } unknown)
             {
@@ -27,6 +38,13 @@ internal static class LibraryCommands
             {
                 MoveReport report = new(call.Print);
                 NewVideo overrides = new(call.Get(Title), call.Get(Description), call.Get(Tags), call.Get(Visibility));
+                if (call.Get(sources) is ["-"])
+                {
+                    return call.Get(dryRun)
+                        ? throw new ExitException(ExitStatus.Usage, "A dry run cannot read standard input.")
+                        : report.ConcludeAsync(new LibraryUpload(call.Client, report, overrides, again: true).RunInputAsync(call.Get(wait), ct));
+                }
+
                 var client =
                     !call.Get(dryRun) ? call.Client
                     : call.Get(again) ? null

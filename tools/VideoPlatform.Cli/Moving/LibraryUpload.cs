@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 namespace VideoPlatform.Cli.Moving;
 
 /// <summary>Uploads files, folders and URLs. It keeps no state: another run asks the platform what is missing.</summary>
-/// <param name="overrides">The fields of videos from URLs.</param>
+/// <param name="overrides">The fields of videos from URLs and from standard input.</param>
 /// <param name="again">Whether to upload what is there already.</param>
 internal sealed class LibraryUpload(VideoPlatformClient client, MoveReport report, NewVideo overrides, bool again)
 {
@@ -26,7 +26,20 @@ internal sealed class LibraryUpload(VideoPlatformClient client, MoveReport repor
             await report.TryAsync(playlist.Name, () => playlists.SendAsync(playlist, ct));
         }
 
-        foreach (var file in report.Files.Where(each => wait && each.Status is not (null or "ready")).ToList())
+        await (wait ? WaitAsync(ct) : Task.CompletedTask);
+    }
+
+    /// <summary>Uploads standard input while it is read.</summary>
+    public async Task RunInputAsync(bool wait, CancellationToken ct)
+    {
+        await using var input = Console.OpenStandardInput();
+        await report.TryAsync("-", async () => report.Add("-", "uploaded", await client.UploadStreamAsync(input, overrides, ct: ct)));
+        await (wait ? WaitAsync(ct) : Task.CompletedTask);
+    }
+
+    private async Task WaitAsync(CancellationToken ct)
+    {
+        foreach (var file in report.Files.Where(each => each.Status is not (null or "ready")).ToList())
         {
             await report.TryAsync(file.File, async () =>
             {
