@@ -42,6 +42,22 @@ public sealed class TrimTests
         Assert.Equal([first + 5], NumbersOf(await Frames.OfAsync(await Sources.WriteAsync(poster, "jpg"))));
     }
 
+    [Theory]
+    [Trait("Category", "Thorough")]
+    [InlineData("-live 1")]
+    [InlineData("")]
+    public async Task A_recording_ends_at_the_longest_duration_at_which_another_file_is_refused(string options)
+    {
+        var source = await Clips.MakeAsync("mkv", $"-c:v libx264 -qp 5 -g 20 -c:a aac {options}".Trim(), Numbered, Tone);
+        var settings = Clips.Settings with { MaxDurationSeconds = 3.95, Crf = 5 };
+        await Assert.ThrowsAsync<MediaUnusableException>(() => Pipeline.PlanAsync(source, settings));
+
+        var video = await Pipeline.RunAsync(source, settings with { EndsAtMaxDuration = true });
+
+        Assert.Equal(Enumerable.Range(0, 40), NumbersOf(await Frames.OfAsync(video)));
+        Assert.Equal(3.95, video.Catalogue.DurationSeconds, 0.03);
+    }
+
     /// <param name="shown">Selects the source's frames.</param>
     [Theory]
     [Trait("Category", "Long")]
