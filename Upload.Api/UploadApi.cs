@@ -65,6 +65,7 @@ public static class UploadApi
         app.MapTus();
         app.MapUploadTokens();
         app.MapLtiUploads();
+        app.MapLtiRecordings();
         app.MapImports();
         app.MapChunkUploads();
         app.MapStatus();

@@ -151,7 +151,7 @@ public static class TusRoutes
             .Fails(Problems.StateConflict, Problems.UnknownTusVersion, Problems.UploadLocked);
     }
 
-    private static async Task<IResult> OnCollectionAsync(
+    internal static async Task<IResult> OnCollectionAsync(
         HttpContext context,
         Uploader? uploader,
         IOptions<UploadOptions> options,
@@ -159,7 +159,7 @@ public static class TusRoutes
         CancellationToken ct
     ) => Refuse(context, uploader, options.Value, "OPTIONS, POST") ?? await creation.CreateAsync(context, uploader!, ct);
 
-    private static async Task<IResult> OnFileAsync(
+    internal static async Task<IResult> OnFileAsync(
         HttpContext context,
         Uploader? uploader,
         string fileId,

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Testing.Media;
 
 namespace EndToEnd.Tests.Browser.Recorder;
 
@@ -54,7 +55,7 @@ internal sealed class Lesson
             await Tool.CheckedAsync(
                 "ffmpeg",
                 [
-                    .. (string[])["-v", "error", "-extension_picky", "0", "-i", $"{platform.ManifestOf(video)}?token={token}"],
+                    .. (string[])["-v", "error", "-i", $"{platform.ManifestOf(video)}?token={token}"],
                     .. (string[])["-vf", $"crop=iw/2:ih/18:0:ih/12,scale={Classroom.Bits}:1:flags=area,{sampled}", "-f", "rawvideo", bars],
                     .. (string[])["-vf", $"crop=iw/5:ih/5:iw*0.76:ih*0.76,scale=4:4:flags=area,{sampled}", "-f", "rawvideo", corner],
                     .. (string[])["-af", $"aresample={AudioRate}:async=1:min_hard_comp=0.01:first_pts=0", "-ac", "1", "-f", "s16le", audio],
@@ -64,7 +65,7 @@ internal sealed class Lesson
             lesson.ReadFrames(await File.ReadAllBytesAsync(bars, Ct));
             lesson.ReadCorner(await File.ReadAllBytesAsync(corner, Ct));
             lesson.ReadBeeps(MemoryMarshal.Cast<byte, short>((await File.ReadAllBytesAsync(audio, Ct)).AsSpan()));
-            TestContext.Current.SendDiagnosticMessage($"{lesson}");
+            TestContext.Current.TestOutputHelper!.WriteLine($"{lesson}");
             return lesson;
         }
         finally

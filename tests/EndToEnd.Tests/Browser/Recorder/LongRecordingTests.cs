@@ -36,7 +36,7 @@ public sealed class LongRecordingTests(Platform platform)
             foreach (var (index, video) in videos.Index())
             {
                 var levels = string.Join(' ', memory.Select(sample => sample[index] / 1_000_000));
-                TestContext.Current.SendDiagnosticMessage($"{(Engine)index}: {teachers[index].Seconds:F1} s recorded, MB of memory: {levels}");
+                TestContext.Current.TestOutputHelper!.WriteLine($"{(Engine)index}: {teachers[index].Seconds:F1} s recorded, MB of memory: {levels}");
                 lessons.Add(await Lesson.WatchAsync(platform, owner, video, TimeSpan.FromMinutes(20)));
             }
 
@@ -99,7 +99,7 @@ public sealed class LongRecordingTests(Platform platform)
             "the first frame"
         );
         var browser = teacher.Browser.Capabilities["browserName"];
-        TestContext.Current.SendDiagnosticMessage($"{browser}: first frame {Stopwatch.GetElapsedTime(stoppedAt).TotalSeconds:F1} s after Stop");
+        TestContext.Current.TestOutputHelper!.WriteLine($"{browser}: first frame {Stopwatch.GetElapsedTime(stoppedAt).TotalSeconds:F1} s after Stop");
         return video;
     }
 

@@ -111,8 +111,7 @@ public sealed class RecorderPageTests(Platform platform)
         await Expect(page.Locator("main")).ToContainTextAsync("ended at the limit", new() { Timeout = 60_000 });
         Assert.InRange(await DurationAsync(account, VideoOf(page)), 1, 60);
 
-        await platform.Store.ExecuteAsync("delete from storage_quotas q where q::text like '%' || $1::text || '%'", id);
-        await platform.Store.ExecuteAsync("insert into storage_quotas values ($1, 1)", id);
+        await platform.Store.ExecuteAsync("update storage_quotas set bytes = 1 where owner_id = $1", id);
         await visitor.FollowAsync("Record another");
         await visitor.PressAsync("Start the preview");
         await visitor.PressAsync("Start recording");

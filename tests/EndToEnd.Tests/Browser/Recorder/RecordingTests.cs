@@ -88,7 +88,7 @@ public sealed class RecordingTests(Platform platform) : IAsyncLifetime
         var video = Assert.Single((await _owner.GetAsync("/api/v1/videos")).GetProperty("videos").EnumerateArray());
         var lesson = await Lesson.WatchAsync(platform, _owner, video.GetProperty("id").GetGuid());
         lesson.AssertFrames();
-        TestContext.Current.SendDiagnosticMessage($"{engine}: {teacher.Seconds - lesson.Seconds:F1} s are missing");
+        TestContext.Current.TestOutputHelper!.WriteLine($"{engine}: {teacher.Seconds - lesson.Seconds:F1} s are missing");
         Assert.InRange(teacher.Seconds - lesson.Seconds, -0.7, 5);
         Assert.Equal(0, teacher.StoredBytes);
     }
