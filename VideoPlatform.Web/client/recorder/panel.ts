@@ -85,6 +85,7 @@ export class Panel {
     const ending = outcome === 'limit' ? 'limit' : isInterrupted ? 'browser' : take.ending;
     this.#take = undefined;
     this.#preview.close();
+    document.querySelector<HTMLDialogElement>('#ask')?.close(); // it is too late to discard
     if (outcome === 'cleared') this.#rest(t('The recording has ended. What was uploaded becomes a video in your library.'));
     else if (outcome === 'missing') this.#rest(t('The recording has ended, because its video was deleted.'));
     else if (outcome === 'discarded' || !video) this.#rest(t('Nothing was recorded. Try again.'));

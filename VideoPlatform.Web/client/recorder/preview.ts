@@ -80,8 +80,8 @@ export class Preview {
 
   async #follow(field: string): Promise<void> {
     if (field === 'source') keep(sourceKey, this.source);
-    if (this.isOpen && field === 'source') await this.open(true);
-    if (this.isOpen && (field === 'camera' || field === 'microphone')) await this.#open(field);
+    if (this.isOpen && (field === 'source' || (field === this.main && !this.isReady))) await this.open(true);
+    else if (this.isReady && (field === 'camera' || field === 'microphone')) await this.#open(field);
     this.#connect();
   }
 

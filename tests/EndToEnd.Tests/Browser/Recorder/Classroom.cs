@@ -22,7 +22,7 @@ internal sealed class Classroom : IAsyncDisposable
 
     public async Task OpenAsync()
     {
-        var socket = Path.Combine(_folder.FullName, "pulse");
+        var socket = Path.Combine(_folder.FullName, "audio.socket");
         var display = Start("Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-screen", "0", "640x360x24");
         Variables["DISPLAY"] = $":{await display.StandardOutput.ReadLineAsync(Ct)}";
         Variables["PULSE_SERVER"] = $"unix:{socket}";
