@@ -59,6 +59,7 @@ internal sealed class Lesson
                     .. (string[])["-vf", $"crop=iw/2:ih/18:0:ih/12,scale={Classroom.Bits}:1:flags=area,{sampled}", "-f", "rawvideo", bars],
                     .. (string[])["-vf", $"crop=iw/5:ih/5:iw*0.76:ih*0.76,scale=4:4:flags=area,{sampled}", "-f", "rawvideo", corner],
                     .. (string[])["-af", $"aresample={AudioRate}:async=1:min_hard_comp=0.01:first_pts=0", "-ac", "1", "-f", "s16le", audio],
+                    .. (string[])["-map", "0", "-c", "copy", "-f", "null", "-"], // ffmpeg would drop an unused rendition within a frame
                 ]
             );
             Lesson lesson = new();
