@@ -91,7 +91,7 @@ internal static class FirstFrameBench
     {
         var video = await platform.UploadAsync(source, ct);
         var accepted = Stopwatch.GetTimestamp();
-        await ShowFirstFrameAsync(session, platform.Http, video, ct);
+        await ShowFirstFrameAsync(session, platform.Http, video, "", ct);
         var seconds = Stopwatch.GetElapsedTime(accepted).TotalSeconds;
         await CancelAsync(platform, jobs, video, seconds, ct);
         return (video, seconds);
@@ -116,11 +116,12 @@ internal static class FirstFrameBench
     }
 
     /// <summary>Shows a video's first frame as soon as its status says that it can be played.</summary>
-    public static async Task ShowFirstFrameAsync(Session session, HttpClient http, Guid video, CancellationToken ct)
+    /// <param name="query">Has the playback token of a private video.</param>
+    public static async Task ShowFirstFrameAsync(Session session, HttpClient http, Guid video, string query, CancellationToken ct)
     {
         while (true)
         {
-            var status = await http.GetFromJsonAsync<JsonElement>($"/video/{video}/status", ct);
+            var status = await http.GetFromJsonAsync<JsonElement>($"/video/{video}/status{query}", ct);
             if (status.TryGetProperty("playable", out var playlist))
             {
                 await Tool.RunAsync(

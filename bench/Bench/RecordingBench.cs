@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Net.Http.Json;
+using System.Text.Json;
 using Bench.Lectures;
 using Bench.Quality;
 using Lifecycle.Store.Jobs;
@@ -48,7 +50,9 @@ internal static class RecordingBench
         async Task<double> MeasureAsync((int Minutes, string Path) source)
         {
             var (video, stopped) = await RecordAsync(http, await File.ReadAllBytesAsync(source.Path, ct), 60 * source.Minutes, ct);
-            await FirstFrameBench.ShowFirstFrameAsync(session, http, video, ct);
+            using var issued = await http.PostAsJsonAsync($"/api/v1/videos/{video}/playback-tokens", new { }, ct);
+            var token = (await issued.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>(ct)).GetProperty("token");
+            await FirstFrameBench.ShowFirstFrameAsync(session, platform.Http, video, $"?token={token}", ct);
             var seconds = Stopwatch.GetElapsedTime(stopped).TotalSeconds;
             await FirstFrameBench.CancelAsync(platform, jobs, video, seconds, ct);
             return seconds;
@@ -71,7 +75,10 @@ internal static class RecordingBench
             using HttpRequestMessage patch = new(HttpMethod.Patch, created.Headers.Location)
             {
                 Headers = { { "Upload-Offset", $"{offset}" } },
-                Content = new ByteArrayContent(file, offset, end - offset) { Headers = { ContentType = new("application/offset+octet-stream") } },
+                Content = new ByteArrayContent(file, offset, end - offset)
+                {
+                    Headers = { ContentType = new("application/offset+octet-stream") },
+                },
             };
             if (second == seconds)
             {

@@ -24,7 +24,10 @@ public sealed partial class VideoPlatformClient
     {
         var buffer = new byte[StreamChunkBytes];
         var filled = await FillAsync() is > 0 and var first ? first : throw new InvalidDataException("The stream is empty.");
-        using var created = await SendAsync(Tus(Post, "/files", null, ("Upload-Defer-Length", 1), ("Upload-Metadata", MetadataOf(details))), ct);
+        using var created = await SendAsync(
+            Tus(Post, "/files", null, ("Upload-Defer-Length", 1), ("Upload-Metadata", MetadataOf(details))),
+            ct
+        );
         var path = created.Headers.Location?.OriginalString;
         if (path is null || !Guid.TryParse(HeaderOf(created, "X-Video-Id"), out var videoId))
         {
@@ -47,8 +50,9 @@ public sealed partial class VideoPlatformClient
         }
         catch
         {
+            // An unfinished upload counts towards quotas.
             using CancellationTokenSource within = new(TimeSpan.FromSeconds(5), _time);
-            await RunAsync(Tus(Delete, path, null), within.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // it counts towards quotas
+            await RunAsync(Tus(Delete, path, null), within.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             throw;
         }
 
@@ -83,7 +87,9 @@ public sealed partial class VideoPlatformClient
         ];
         return string.Join(
             ',',
-            pairs.Where(pair => pair.Value is not null).Select(pair => $"{pair.Key} {Convert.ToBase64String(Encoding.UTF8.GetBytes(pair.Value!))}")
+            pairs
+                .Where(pair => pair.Value is not null)
+                .Select(pair => $"{pair.Key} {Convert.ToBase64String(Encoding.UTF8.GetBytes(pair.Value!))}")
         );
     }
 
@@ -106,7 +112,8 @@ public sealed partial class VideoPlatformClient
                 return;
             }
 
-            offset = stored > offset && stored <= end ? stored : throw await VideoPlatformException.ReadAsync(response, _time.GetUtcNow(), ct);
+            offset =
+                stored > offset && stored <= end ? stored : throw await VideoPlatformException.ReadAsync(response, _time.GetUtcNow(), ct);
         }
     }
 }

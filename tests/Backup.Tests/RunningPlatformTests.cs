@@ -22,10 +22,16 @@ public sealed class RunningPlatformTests(Servers servers)
             Assert.Equal(204, (int)sent.StatusCode);
         }
 
+        var recording = await DeferredUpload.CreateAsync(account, DeferredUpload.Recording);
+        await recording.SendAsync(file[..100]);
+        await recording.SendAsync(file[100..200]);
         await source.SucceedAsync("backup", source.Folder("backup"));
         await target.SucceedAsync("restore", source.Folder("backup"));
         using var moved = account.At(await target.StartUploadsAsync());
-        Assert.Equal(0, await moved.OffsetAsync(tus));
+        Assert.Equal((0, 0), (await moved.OffsetAsync(tus), await moved.OffsetAsync(recording.Path)));
+        (await moved.PatchAsync(recording.Path, 0, file[..50])).EnsureSuccessStatusCode().Dispose();
+        (await moved.PatchAsync(recording.Path, 50, file[50..150], ("Upload-Length", "150"))).EnsureSuccessStatusCode().Dispose();
+        await target.Store.SourceIsAsync(recording.Video, file[..150]);
         using (var sent = await moved.PatchAsync(tus, 0, file))
         {
             Assert.Equal(204, (int)sent.StatusCode);

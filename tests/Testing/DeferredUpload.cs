@@ -27,7 +27,11 @@ public sealed class DeferredUpload(SessionClient client, HttpResponseMessage cre
     public static Task<HttpResponseMessage> PostAsync(SessionClient client, string metadata, params (string, string)[] headers) =>
         client.TusAsync("POST", "/files", null, [("Upload-Defer-Length", "1"), ("Upload-Metadata", metadata), .. headers]);
 
-    public static async Task<DeferredUpload> CreateAsync(SessionClient client, string metadata = "filename", params (string, string)[] headers)
+    public static async Task<DeferredUpload> CreateAsync(
+        SessionClient client,
+        string metadata = "filename",
+        params (string, string)[] headers
+    )
     {
         using var created = await PostAsync(client, metadata, headers);
         Assert.True(created.StatusCode == HttpStatusCode.Created, await created.Content.ReadAsStringAsync(Ct));

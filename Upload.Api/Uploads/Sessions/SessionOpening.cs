@@ -156,6 +156,6 @@ internal sealed class SessionOpening(
 
     private static bool IsSame(UploadSession earlier, SessionRequest request) =>
         (earlier.Kind, earlier.TotalBytes, earlier.FileName, earlier.Metadata)
-        == (request.Kind, request.TotalBytes, request.FileName, request.Metadata)
+            == (request.Kind, request.TotalBytes, request.FileName, request.Metadata)
         && earlier.IsDeferred == request.IsDeferred;
 }

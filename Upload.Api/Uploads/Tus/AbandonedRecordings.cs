@@ -1,6 +1,6 @@
 namespace Upload.Api.Uploads.Tus;
 
-/// <summary>Makes videos of recordings whose client has disappeared. Any number of replicas can run this: each is ended under its lock.</summary>
+/// <summary>Makes videos of recordings whose client has disappeared. Each is ended under its lock, by any replica.</summary>
 internal sealed partial class AbandonedRecordings(
     UploadSessions sessions,
     Recordings recordings,
@@ -35,7 +35,7 @@ internal sealed partial class AbandonedRecordings(
             return;
         }
 
-        var hasLostVideo = session.Replaces is not null && (await recordings.ListAsync(session, ct)).TrueForAll(each => each.IsOpen);
+        var hasLostVideo = session.Replaces is not null && !await recordings.HasVideoAsync(session, ct);
         if (session.Received <= session.CopiedBytes || hasLostVideo)
         {
             await removal.AbortAsync(session.VideoId, session.UploadToken ?? 0);

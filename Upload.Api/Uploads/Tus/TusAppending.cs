@@ -133,7 +133,13 @@ internal sealed class TusAppending(UploadSessions sessions, TusLocks locks, TusS
     }
 
     /// <summary>Gives an upload the length that a PATCH names.</summary>
-    private async Task<TusWritten> SetLengthAsync(UploadSession session, TusLock? held, long length, UploadLimits limits, CancellationToken ct)
+    private async Task<TusWritten> SetLengthAsync(
+        UploadSession session,
+        TusLock? held,
+        long length,
+        UploadLimits limits,
+        CancellationToken ct
+    )
     {
         if (!session.IsDeferred)
         {
@@ -167,7 +173,13 @@ internal sealed class TusAppending(UploadSessions sessions, TusLocks locks, TusS
         };
     }
 
-    private async Task<TusWritten> AppendAsync(HttpContext context, UploadSession session, TusLock held, UploadLimits limits, Digest? checksum)
+    private async Task<TusWritten> AppendAsync(
+        HttpContext context,
+        UploadSession session,
+        TusLock held,
+        UploadLimits limits,
+        Digest? checksum
+    )
     {
         var room = session.IsDeferred ? long.MaxValue : session.TotalBytes - session.Received;
         if (context.Request.ContentLength > room)

@@ -122,7 +122,13 @@ internal sealed class TusCreation(
         return opened.Session is null ? opened.Refusal! : await BeginAsync(context, uploader, opened, checksum, ct);
     }
 
-    private async Task<IResult> BeginAsync(HttpContext context, Uploader uploader, OpenedSession opened, Digest? checksum, CancellationToken ct)
+    private async Task<IResult> BeginAsync(
+        HttpContext context,
+        Uploader uploader,
+        OpenedSession opened,
+        Digest? checksum,
+        CancellationToken ct
+    )
     {
         var session = opened.Session!;
         if (await completion.WaitIfCompletingAsync(session, ct) is { } unfinished)

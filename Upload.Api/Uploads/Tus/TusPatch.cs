@@ -53,7 +53,11 @@ internal sealed class TusPatch : IAsyncDisposable
     private TusPatch(UploadSession session, TusLock held, UploadLimits? limits, TusStores stores)
     {
         (_session, _held, _limits, _stores, _tail) = (session, held, limits, stores, new(session, stores));
-        (_offset, _number, _known) = (session.Received, (int)(session.Received / session.PartBytes) + 1, session.Received % session.PartBytes);
+        (_offset, _number, _known) = (
+            session.Received,
+            (int)(session.Received / session.PartBytes) + 1,
+            session.Received % session.PartBytes
+        );
         _within = CancellationTokenSource.CreateLinkedTokenSource(held.Lost);
     }
 
@@ -77,7 +81,13 @@ internal sealed class TusPatch : IAsyncDisposable
     }
 
     /// <param name="limits">Null if no client writes.</param>
-    private static async Task<TusWritten> RunAsync(UploadSession session, TusLock held, Stream source, UploadLimits? limits, TusStores stores)
+    private static async Task<TusWritten> RunAsync(
+        UploadSession session,
+        TusLock held,
+        Stream source,
+        UploadLimits? limits,
+        TusStores stores
+    )
     {
         await using TusPatch patch = new(session, held, limits, stores);
         ProblemResult? refusal;
@@ -152,8 +162,7 @@ internal sealed class TusPatch : IAsyncDisposable
             return true;
         }
 
-        var reservation =
-            await _stores.Reservations.ReserveAsync(_session, _held.Token, Arrived, isLength: false, _limits, _within.Token)
+        var reservation = await _stores.Reservations.ReserveAsync(_session, _held.Token, Arrived, isLength: false, _limits, _within.Token)
             ?? throw new LockLostException();
         (_room, _session) = (reservation.Room, _session with { EndsAt = reservation.EndsAt });
         return Arrived <= _room.MaxBytes;

@@ -56,14 +56,22 @@ internal sealed class TusRecordings(
             return new(null, unfinished);
         }
 
-        if (await recordings.WasReplacedAsync(ended.TargetId, ct) || await stores.Objects.SizeAsync(ended.SourceKey, ct) != ended.TotalBytes)
+        if (
+            await recordings.WasReplacedAsync(ended.TargetId, ct)
+            || await stores.Objects.SizeAsync(ended.SourceKey, ct) != ended.TotalBytes
+        )
         {
             return OpenedSession.Refused(Problems.NothingReplaced, "The recording's video has another file now.");
         }
 
         // The key allows one continuation at a time. Of two, the shorter could end last.
         return await opening.OpenAsync(
-            request with { Continues = ended, FileName = request.FileName ?? ended.FileName, IdempotencyKey = $"continues {ended.Id}" },
+            request with
+            {
+                Continues = ended,
+                FileName = request.FileName ?? ended.FileName,
+                IdempotencyKey = $"continues {ended.Id}",
+            },
             ct
         );
     }
@@ -84,19 +92,21 @@ internal sealed class TusRecordings(
         )
         {
             await using var source = await stores.Objects.OpenReadAsync(ended.SourceKey, session.Received, ct);
-            session = (await TusPatch.WriteAsync(session, held, source ?? Stream.Null, stores.Options.Value.LimitsOf(null), stores)).Session;
+            session = (
+                await TusPatch.WriteAsync(session, held, source ?? Stream.Null, stores.Options.Value.LimitsOf(null), stores)
+            ).Session;
         }
 
         return session.Received < session.CopiedBytes ? OpenedSession.Refused(Problems.Unavailable) : new(session, null);
     }
 
-    /// <summary>Removes a recording, those that it continues or that continue it, and their video. A repeated request finishes that.</summary>
+    /// <summary>Removes a recording, the others for its video, and the video. A repeated request finishes that.</summary>
     public async Task<IResult> DiscardAsync(UploadSession named, CancellationToken ct)
     {
         var all = await recordings.ListAsync(named, ct);
         if (named.Replaces is not null && named.IsOpen)
         {
-            await videos.DeleteAsync(named.TargetId, ct); // first, because this address is unknown once its upload is aborted
+            await DeleteVideoAsync(); // first, because this address is unknown once its upload is aborted
         }
 
         foreach (var each in all.Where(each => each.State is VideoState.Uploading or VideoState.Completing))
@@ -104,17 +114,16 @@ internal sealed class TusRecordings(
             await using var held = await locks.AcquireAsync(each.Id, ct);
             var isAborted = held is not null && await removal.AbortAsync(each.VideoId, each.UploadToken ?? 0);
             // It can have ended while this request waited for the lock.
-            if (
-                !isAborted
-                && await stores.Completion.WaitAsync(each.Id, ct) is { } refusal
-                && refusal.Problem != Problems.UnknownUpload
-            )
+            if (!isAborted && await stores.Completion.WaitAsync(each.Id, ct) is { } refusal && refusal.Problem != Problems.UnknownUpload)
             {
                 return refusal;
             }
         }
 
-        await videos.DeleteAsync(named.TargetId, ct);
+        await DeleteVideoAsync();
         return TypedResults.NoContent();
+
+        async Task DeleteVideoAsync() =>
+            await (await recordings.HasVideoAsync(named, ct) ? videos.DeleteAsync(named.TargetId, ct) : Task.CompletedTask);
     }
 }

@@ -23,7 +23,10 @@ internal static class LectureClips
 
     /// <summary>Returns the path of the minute that a browser has recorded.</summary>
     public static async Task<string> BrowserMinuteAsync(Session session, CancellationToken ct) =>
-        Path.GetFullPath(_kinds[2].File, Path.GetFullPath(Environment.GetEnvironmentVariable("LECTURE_CLIPS") ?? await DrawAsync(session, ct)));
+        Path.GetFullPath(
+            _kinds[2].File,
+            Path.GetFullPath(Environment.GetEnvironmentVariable("LECTURE_CLIPS") ?? await DrawAsync(session, ct))
+        );
 
     /// <summary>Repeats a whole lecture without encoding it. A cut among B-frames would leave a gap, and so prevent a copy.</summary>
     public static async Task<Lecture> LoopAsync(Session session, Lecture lecture, int minutes, CancellationToken ct)

@@ -3,7 +3,7 @@ using Lifecycle.Store.Jobs;
 
 namespace Lifecycle.Store.Uploads;
 
-/// <summary>Stores what tus recordings have beyond other uploads (ADR 89). One video can be made by several, each continuing the last.</summary>
+/// <summary>Stores what tus recordings have beyond other uploads (ADR 89). Several can make one video.</summary>
 public sealed class Recordings(LifecycleDatabase database)
 {
     /// <summary>How long an ended recording can be continued or discarded. It covers a school's holidays, except the longest.</summary>
@@ -29,6 +29,14 @@ public sealed class Recordings(LifecycleDatabase database)
             $"{UploadSessions.Select} and s.owner_id = $1 and $2 in (v.id, v.replaces) and v.is_tus_recording order by s.created_at desc",
             [recording.OwnerId, recording.TargetId],
             UploadSessions.Map,
+            ct
+        );
+
+    /// <summary>Whether the recording's video exists, and has not been given to another account.</summary>
+    public Task<bool> HasVideoAsync(UploadSession recording, CancellationToken ct) =>
+        database.Source.ScalarAsync<bool>(
+            "select exists (select from videos where id = $1 and owner_id = $2 and state = any($3))",
+            [recording.TargetId, recording.OwnerId, VideoLifecycle.VisibleNames],
             ct
         );
 

@@ -97,8 +97,7 @@ public sealed record UploadSession(
     public bool IsOpen => State == VideoState.Uploading;
 
     /// <summary>Only the last part can be smaller than the others.</summary>
-    public int BytesOfPart(int number) =>
-        IsDeferred ? PartBytes : (int)Math.Min(PartBytes, TotalBytes - ((number - 1L) * PartBytes));
+    public int BytesOfPart(int number) => IsDeferred ? PartBytes : (int)Math.Min(PartBytes, TotalBytes - ((number - 1L) * PartBytes));
 }
 
 /// <param name="ETag">MD5 of the part in hexadecimal.</param>

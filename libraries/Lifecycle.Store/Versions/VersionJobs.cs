@@ -58,7 +58,11 @@ internal static class VersionJobs
     {
         var video = await transaction.LockVideoAsync(videoId, ct);
         await transaction.SweepAsync(videoId, ct);
-        var continues = await transaction.Connection.ScalarAsync<bool>("select is_tus_recording from videos where id = $1", [upload.Id], ct);
+        var continues = await transaction.Connection.ScalarAsync<bool>(
+            "select is_tus_recording from videos where id = $1",
+            [upload.Id],
+            ct
+        );
         if (
             video is null
             || video.OwnerId != upload.OwnerId
@@ -97,7 +101,7 @@ internal static class VersionJobs
         await transaction.AuditAsync("video.replace", videoId, [("upload", $"{upload.Id}")], ct);
     }
 
-    /// <param name="continues">Whether the file begins with the video's own. Its times are then the same, and what was cut stays cut.</param>
+    /// <param name="continues">Whether the file begins with the video's own. Its times are then the same, and edits stay.</param>
     private static async Task ReplaceAsync(
         LifecycleTransaction transaction,
         LockedVideo video,

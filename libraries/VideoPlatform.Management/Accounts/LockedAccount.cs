@@ -120,7 +120,8 @@ internal sealed class LockedAccount(LifecycleTransaction transaction, User user,
             """
             with unissued as (delete from upload_tokens where owner_id = $1),
             ended as (
-                update upload_sessions set ends_at = now(), lock_token = null, lock_until = null where owner_id = $1 and ends_at is not null)
+                update upload_sessions set ends_at = now(), lock_token = null, lock_until = null
+                where owner_id = $1 and ends_at is not null)
             update videos set upload_token = nextval('lease_tokens'), upload_lease = now()
             where owner_id = $1 and state = 'UPLOADING' and upload_lease > now() and not is_tus_recording
             """,

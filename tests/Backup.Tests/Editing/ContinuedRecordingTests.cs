@@ -19,7 +19,11 @@ public sealed class ContinuedRecordingTests(Studio studio) : IClassFixture<Studi
     {
         var file = SessionClient.Random(first + 300);
         var ended = await RecordAsync(file[..first]);
-        await (state == "READY" ? studio.PublishAsync() : state == "UPLOADED" ? Task.CompletedTask : studio.ClaimAsync());
+        await (
+            state == "READY" ? studio.PublishAsync()
+            : state == "UPLOADED" ? Task.CompletedTask
+            : studio.ClaimAsync()
+        );
         if (state == "FAILED")
         {
             var job = await studio.Store.ScalarAsync<Guid>("select id from jobs where video_id = $1", ended.Video);
@@ -37,7 +41,10 @@ public sealed class ContinuedRecordingTests(Studio studio) : IClassFixture<Studi
         var task = await studio.PublishAsync();
 
         Assert.Equal((ended.Video, true), (task.VideoId, task.IsRecording));
-        Assert.EndsWith("-" + await studio.Store.ScalarAsync<Guid>("select video_id from upload_sessions where id = $1", next.Id), task.SourceKey);
+        Assert.EndsWith(
+            "-" + await studio.Store.ScalarAsync<Guid>("select video_id from upload_sessions where id = $1", next.Id),
+            task.SourceKey
+        );
         Assert.StartsWith("2 current", await studio.VersionsAsync(ended.Video), StringComparison.Ordinal);
         await studio.ExpireAsync(TimeSpan.FromDays(-1));
         Assert.Equal("v2 source-", await studio.SweepAsync(ended.Video));

@@ -1,5 +1,7 @@
+using System.Net;
 using Microsoft.Extensions.Hosting;
 using VideoPlatform.Client;
+using VideoPlatform.Management.Moderation;
 using VideoPlatform.Management.Recordings;
 
 namespace Lifecycle.Tests.Recordings;
@@ -48,7 +50,12 @@ public sealed partial class RecordingTests
         const string Left = """
             select (select count(*) from users where id = $1) + (select count(*) from videos where id = $2 and state <> 'DELETED')
             """;
-        await Poll.UntilAsync(() => Store.ScalarAsync<long>(Left, Client.UserId, recording.Video), left => left == 0, Within, "the removal");
+        await Poll.UntilAsync(
+            () => Store.ScalarAsync<long>(Left, Client.UserId, recording.Video),
+            left => left == 0,
+            Within,
+            "the removal"
+        );
     }
 
     [Fact]
@@ -61,6 +68,23 @@ public sealed partial class RecordingTests
         const string State = "select state from videos where id = $1";
         await Poll.UntilAsync(() => Store.ScalarAsync<string>(State, recording.Video), state => state == "UPLOADED", Within, "the video");
         await Store.SourceIsAsync(recording.Video, [0, 2]);
+    }
+
+    [Fact]
+    public async Task After_a_transfer_the_former_owner_keeps_an_open_recording_and_cannot_discard_the_videos()
+    {
+        var (open, ended) = (await RecordAsync([0, 1]), await RecordAsync([0, 2]));
+        await ended.EndAsync();
+        var next = await DeferredUpload.CreateAsync(Client, ended.Continued);
+        using var heir = await First.AccountAsync(Ct);
+        await First.Get<VideoTransfers>().MoveBatchAsync(Client.UserId, heir.UserId, Ct);
+
+        Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.NoContent), (await ended.DeleteAsync(), await next.DeleteAsync()));
+
+        const string State = "select state from videos where id = $1 and owner_id = $2";
+        Assert.Equal("UPLOADED", await Store.ScalarAsync<string>(State, ended.Video, heir.UserId));
+        await open.EndAsync(3);
+        Assert.Equal("UPLOADED", await Store.ScalarAsync<string>(State, open.Video, Client.UserId));
     }
 
     [Fact]

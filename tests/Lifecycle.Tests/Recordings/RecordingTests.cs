@@ -63,7 +63,10 @@ public sealed partial class RecordingTests(SharedStore shared)
 
         Assert.Equal(
             Bytes,
-            await Store.ScalarAsync<long>("select sum(source_bytes)::bigint from videos where owner_id = $1 and state = 'UPLOADED'", one.UserId)
+            await Store.ScalarAsync<long>(
+                "select sum(source_bytes)::bigint from videos where owner_id = $1 and state = 'UPLOADED'",
+                one.UserId
+            )
         );
 
         async Task FillAsync(DeferredUpload recording)
@@ -117,8 +120,14 @@ public sealed partial class RecordingTests(SharedStore shared)
     public async Task Discarding_removes_the_recording_and_its_video_for_good(string state)
     {
         var recording = await RecordAsync(SessionClient.Random(1000));
-        await (state == "open" ? Task.CompletedTask : state == "ended" ? recording.EndAsync() : recording.AbandonAsync(Store));
-        var next = state.StartsWith("contin", StringComparison.Ordinal) ? await DeferredUpload.CreateAsync(Client, recording.Continued) : null;
+        await (
+            state == "open" ? Task.CompletedTask
+            : state == "ended" ? recording.EndAsync()
+            : recording.AbandonAsync(Store)
+        );
+        var next = state.StartsWith("contin", StringComparison.Ordinal)
+            ? await DeferredUpload.CreateAsync(Client, recording.Continued)
+            : null;
         using var stranger = await First.AccountAsync(Ct);
         Assert.Equal(HttpStatusCode.NotFound, (await stranger.TusAsync("DELETE", recording.Path, null)).StatusCode);
 

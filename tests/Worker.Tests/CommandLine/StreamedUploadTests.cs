@@ -55,5 +55,9 @@ public sealed class StreamedUploadTests(Servers servers)
     }
 
     private static Task<string> ClipAsync(string format) =>
-        Sources.MakeAsync("recording", "bin", [.. Sources.Inputs(Sources.Picture("25", 8, size: "160x90"), Sources.Sine(8)), .. format.Split(' ')]);
+        Sources.MakeAsync(
+            "recording",
+            "bin",
+            [.. Sources.Inputs(Sources.Picture("25", 8, size: "160x90"), Sources.Sine(8)), .. format.Split(' ')]
+        );
 }

@@ -7,7 +7,11 @@ internal static class LibraryCommands
 {
     public static Command Upload()
     {
-        Argument<string[]> sources = new("source") { Description = "Files, folders or URLs; or - for standard input", Arity = ArgumentArity.OneOrMore };
+        Argument<string[]> sources = new("source")
+        {
+            Description = "Files, folders or URLs; or - for standard input",
+            Arity = ArgumentArity.OneOrMore,
+        };
         Option<bool> wait = new("--wait") { Description = "Wait until the videos are ready" };
         Option<bool> again = new("--again") { Description = "Also upload what is there already" };
         Option<bool> dryRun = new("--dry-run") { Description = "Only list what each file would become, and why one is left out" };
@@ -42,7 +46,9 @@ internal static class LibraryCommands
                 {
                     return call.Get(dryRun)
                         ? throw new ExitException(ExitStatus.Usage, "A dry run cannot read standard input.")
-                        : report.ConcludeAsync(new LibraryUpload(call.Client, report, overrides, again: true).RunInputAsync(call.Get(wait), ct));
+                        : report.ConcludeAsync(
+                            new LibraryUpload(call.Client, report, overrides, again: true).RunInputAsync(call.Get(wait), ct)
+                        );
                 }
 
                 var client =
