@@ -20,7 +20,8 @@ internal sealed class Classroom : IAsyncDisposable
     /// <summary>The environment in which a program finds the display and the microphone.</summary>
     public Dictionary<string, string> Variables { get; } = new(StringComparer.Ordinal);
 
-    public async Task OpenAsync()
+    /// <param name="hasNoise">Adds a strip of noise, so that a recording uses its bit rate.</param>
+    public async Task OpenAsync(bool hasNoise = false)
     {
         var socket = Path.Combine(_folder.FullName, "audio.socket");
         var display = Start("Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-screen", "0", "640x360x24");
@@ -38,7 +39,8 @@ internal sealed class Classroom : IAsyncDisposable
         await Poll.UntilAsync(() => File.Exists(socket), Timely.Within(10), "PulseAudio");
         var frames =
             $"color=s={Bits}x2:r={FramesPerSecond},format=gray,geq=lum='255*mod(floor(N/pow(2,X))+floor(N/pow(2,X+1)),2)',"
-            + "scale=320:90:flags=neighbor,setsar=1";
+            + "scale=320:90:flags=neighbor,setsar=1"
+            + (hasNoise ? $"[bars];color=gray:s=320x60:r={FramesPerSecond},noise=c0s=60:c0f=t+u,format=gray[noise];[bars][noise]vstack" : "");
         const string Beeps = "aevalsrc='0.5*sin(2*PI*1000*t)*lt(mod(t,1),0.1)':s=48000";
         Start("ffplay", "-v", "error", "-noborder", "-left", "0", "-top", "0", "-f", "lavfi", $"{frames}[out0];{Beeps}[out1]");
     }

@@ -11,6 +11,9 @@ public sealed class LongRecordingTests(Platform platform)
 {
     private const int Samples = 20;
 
+    /// <summary>A browser that kept half of this in memory would grow by 110 MB between the samples that are compared.</summary>
+    private const int BitsPerSecond = 3_000_000;
+
     /// <summary>A browser's garbage alone makes it vary by tens of megabytes.</summary>
     private const long MaxGrowthBytes = 60_000_000;
 
@@ -19,10 +22,10 @@ public sealed class LongRecordingTests(Platform platform)
     {
         var seconds = 60 * double.Parse(Environment.GetEnvironmentVariable("RECORDING_MINUTES") ?? "20", CultureInfo.InvariantCulture);
         await using Classroom classroom = new();
-        await classroom.OpenAsync();
+        await classroom.OpenAsync(hasNoise: true);
         using var owner = await Account.NewAsync(platform);
-        await using Teacher chromium = new(platform, classroom, Engine.Chromium);
-        await using Teacher firefox = new(platform, classroom, Engine.Firefox);
+        await using Teacher chromium = new(platform, classroom, Engine.Chromium) { BitsPerSecond = BitsPerSecond };
+        await using Teacher firefox = new(platform, classroom, Engine.Firefox) { BitsPerSecond = BitsPerSecond };
         Teacher[] teachers = [chromium, firefox];
         await AllowUploadsAsync(2L << 30);
         try
@@ -33,10 +36,13 @@ public sealed class LongRecordingTests(Platform platform)
             var (pauses, memory) = await TeachAsync(teachers, seconds);
             var videos = await Task.WhenAll(teachers.Select(teacher => Task.Run(() => StopAndPlayAsync(teacher), Ct)));
             List<Lesson> lessons = [];
+            List<double> rates = [];
             foreach (var (index, video) in videos.Index())
             {
+                var bytes = (await owner.GetAsync($"/api/v1/videos/{video}")).GetProperty("size").GetInt64();
+                rates.Add(8 * bytes / teachers[index].Seconds);
                 var levels = string.Join(' ', memory.Select(sample => sample[index] / 1_000_000));
-                TestContext.Current.TestOutputHelper!.WriteLine($"{(Engine)index}: {teachers[index].Seconds:F1} s recorded, MB of memory: {levels}");
+                TestContext.Current.TestOutputHelper!.WriteLine($"{(Engine)index}: {teachers[index].Seconds:F1} s, {bytes / 1_000_000} MB; MB of memory: {levels}");
                 lessons.Add(await Lesson.WatchAsync(platform, owner, video, TimeSpan.FromMinutes(20)));
             }
 
@@ -45,6 +51,7 @@ public sealed class LongRecordingTests(Platform platform)
                 lessons[index].AssertFrames(pauses[index]);
                 lessons[index].AssertSync();
                 Assert.Equal(teachers[index].Seconds, lessons[index].Seconds, 1.0);
+                Assert.InRange(rates[index], BitsPerSecond / 2, BitsPerSecond * 2);
                 var (early, late) = (memory[5..10].Min(sample => sample[index]), memory[^5..].Min(sample => sample[index]));
                 Assert.InRange(late - early, long.MinValue, MaxGrowthBytes);
             });

@@ -179,6 +179,31 @@ public sealed class RecorderPageTests(Platform platform)
         Assert.Equal("ended", await visitor.Page.EvaluateAsync<string>("sharedScreen.readyState"));
     }
 
+    [Fact]
+    public async Task What_cannot_be_sent_goes_to_the_disk_and_not_into_memory()
+    {
+        using var account = await Account.NewAsync(platform);
+        await using var visitor = await OpenAsync(account);
+        var page = visitor.Page;
+        var devTools = await page.Context.NewCDPSessionAsync(page);
+        await page.RouteAsync("**/web/recordings/*", route => route.AbortAsync());
+        await page.GotoAsync("/record");
+        await StartAsync(visitor);
+        var (before, after) = (await MeasureAsync("0:04"), await MeasureAsync("0:14"));
+
+        TestContext.Current.TestOutputHelper!.WriteLine($"Bytes on the disk and in memory: {before}, then {after}");
+        Assert.InRange(after.Disk - before.Disk, 300_000, double.MaxValue);
+        Assert.InRange(after.Memory - before.Memory, double.MinValue, (after.Disk - before.Disk) / 2);
+
+        async Task<(double Disk, double Memory)> MeasureAsync(string time)
+        {
+            await RecordedAsync(page, time);
+            await devTools.SendAsync("HeapProfiler.collectGarbage");
+            var buffers = (await devTools.SendAsync("Runtime.getHeapUsage"))!.Value.GetProperty("backingStorageSize").GetDouble();
+            return (await page.EvaluateAsync<double>("async () => (await navigator.storage.estimate()).usage"), buffers);
+        }
+    }
+
     [Theory]
     [InlineData("Object.defineProperty(window, 'isSecureContext', { value: false })", "only on sites with HTTPS")]
     [InlineData("delete window.MediaRecorder", "This browser cannot record")]

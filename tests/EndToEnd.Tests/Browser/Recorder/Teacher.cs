@@ -33,6 +33,9 @@ internal sealed class Teacher(Platform platform, Classroom classroom, Engine eng
     /// <summary>Chromium has a fake camera only with a fake microphone, whose beeps are not the classroom's.</summary>
     public bool NeedsCamera { get; init; }
 
+    /// <summary>Replaces the page's choice, which is low for so small a screen.</summary>
+    public int? BitsPerSecond { get; init; }
+
     /// <summary>For how long the page has recorded, by the test's clock.</summary>
     public double Seconds => _recorded.Elapsed.TotalSeconds;
 
@@ -66,6 +69,17 @@ internal sealed class Teacher(Platform platform, Classroom classroom, Engine eng
         await (_driver is null ? StartAsync() : Task.CompletedTask);
         SignIn(account.Token);
         await OpenAsync("/record");
+        if (BitsPerSecond is { } rate)
+        {
+            const string Script = """
+                const videoBitsPerSecond = arguments[0];
+                window.MediaRecorder = class extends MediaRecorder {
+                  constructor(stream, options) { super(stream, { ...options, videoBitsPerSecond }); }
+                };
+                """;
+            Browser.ExecuteScript(Script, rate);
+        }
+
         await ClickAsync($"[name=source][value={source}]");
         await ClickAsync("[data-do=preview]");
         await ClickAsync("[data-do=start]");
