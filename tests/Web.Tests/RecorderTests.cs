@@ -36,7 +36,9 @@ public sealed class RecorderTests : IClassFixture<Site>
     public async Task A_saved_recording_has_its_player_its_cuts_its_audience_and_the_reason_for_its_end()
     {
         using var page = new HtmlParser().ParseDocument((await _site.OpenAsync($"/record?video={Id}&ended=limit")).Html);
-        Assert.All((string[])["media-controller", "[data-editing] [data-trim]", "#share"], part => Assert.NotNull(page.QuerySelector(part)));
+        Assert.All((string[])["media-controller", "[data-editing] [data-trim]", "#share"], part =>
+            Assert.NotNull(page.QuerySelector(part))
+        );
         Assert.Contains("ended at the limit", page.Body!.TextContent);
         Assert.Null(page.QuerySelector("[data-recorder]"));
     }
@@ -56,17 +58,25 @@ public sealed class RecorderTests : IClassFixture<Site>
     {
         var (_, html, opened) = await _site.OpenAsync("/record");
         using var page = new HtmlParser().ParseDocument(html);
-        using HttpRequestMessage request = new(HttpMethod.Patch, $"/web/recordings/{Id}") { Content = new ByteArrayContent("cells"u8.ToArray()) };
+        using HttpRequestMessage request = new(HttpMethod.Patch, $"/web/recordings/{Id}")
+        {
+            Content = new ByteArrayContent("cells"u8.ToArray()),
+        };
         var cookie = opened.Headers.GetValues("Set-Cookie").First().Split(';')[0];
         request.Headers.Add("Cookie", $"videoplatform-session={Site.Session}; {cookie}");
         request.Headers.Add("Accept", "application/json");
         request.Headers.Add("X-Account", account);
-        request.Headers.Add("X-CSRF-Token", hasToken ? page.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value") : "old");
+        request.Headers.Add(
+            "X-CSRF-Token",
+            hasToken ? page.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value") : "old"
+        );
 
         using var response = await _site.Http.SendAsync(request, Ct);
 
         Assert.Equal(expected, (int)response.StatusCode);
-        var relayed = _site.Asked.Where(asked => asked.Method == "PATCH").Select(asked => $"{asked.Path} {asked.Authorization} {asked.Body}");
+        var relayed = _site
+            .Asked.Where(asked => asked.Method == "PATCH")
+            .Select(asked => $"{asked.Path} {asked.Authorization} {asked.Body}");
         Assert.Equal(expected == 507 ? [$"/files/{Id} Bearer {Site.Session} cells"] : [], relayed);
         Assert.Equal(expected == 507, (await response.Content.ReadAsStringAsync(Ct)).Contains("quota"));
     }

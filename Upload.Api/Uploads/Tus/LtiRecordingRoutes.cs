@@ -24,9 +24,18 @@ internal static class LtiRecordingRoutes
         var recording = recordings
             .MapMethods("/{fileId}", [HttpMethods.Head, HttpMethods.Patch, HttpMethods.Delete], TusRoutes.OnFileAsync)
             .IsDataPlane();
-        recording.Describe("getLtiRecordingOffset", "Get a recording's offset", HttpMethods.Head).InLtiSession().Returns(200, "As `tusOffset`.");
-        recording.Describe("appendToLtiRecording", "Append to a recording", HttpMethods.Patch).InLtiSession().Returns(204, "As `tusAppend`.");
-        recording.Describe("discardLtiRecording", "Discard a recording", HttpMethods.Delete).InLtiSession().Returns(204, "As `tusTerminate`.");
+        recording
+            .Describe("getLtiRecordingOffset", "Get a recording's offset", HttpMethods.Head)
+            .InLtiSession()
+            .Returns(200, "As `tusOffset`.");
+        recording
+            .Describe("appendToLtiRecording", "Append to a recording", HttpMethods.Patch)
+            .InLtiSession()
+            .Returns(204, "As `tusAppend`.");
+        recording
+            .Describe("discardLtiRecording", "Discard a recording", HttpMethods.Delete)
+            .InLtiSession()
+            .Returns(204, "As `tusTerminate`.");
     }
 
     private static async ValueTask<object?> LimitAsync(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)

@@ -15,7 +15,12 @@ public sealed partial class LtiTests
         using var uploader = _host.Client((await launch.ExpectAsync("POST lti/session/upload-token", null, "201")).Field("token"));
         using var plain = await uploader.SendAsync(HttpMethod.Post, "/files", ("Tus-Resumable", "1.0.0"), ("Upload-Length", "100000"));
         var other = $"{plain.Headers.Location}".Split('/')[^1];
-        using var created = await launch.SendAsync(HttpMethod.Post, LaunchRecordings, ("Tus-Resumable", "1.0.0"), ("Upload-Defer-Length", "1"));
+        using var created = await launch.SendAsync(
+            HttpMethod.Post,
+            LaunchRecordings,
+            ("Tus-Resumable", "1.0.0"),
+            ("Upload-Defer-Length", "1")
+        );
         var own = $"{created.Headers.Location}";
 
         Assert.Equal(HttpStatusCode.OK, await AskAsync(launch, HttpMethod.Head, own));

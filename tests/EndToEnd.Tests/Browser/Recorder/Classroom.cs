@@ -40,7 +40,11 @@ internal sealed class Classroom : IAsyncDisposable
         var frames =
             $"color=s={Bits}x2:r={FramesPerSecond},format=gray,geq=lum='255*mod(floor(N/pow(2,X))+floor(N/pow(2,X+1)),2)',"
             + "scale=320:90:flags=neighbor,setsar=1"
-            + (hasNoise ? $"[bars];color=gray:s=320x60:r={FramesPerSecond},noise=c0s=60:c0f=t+u,format=gray[noise];[bars][noise]vstack" : "");
+            + (
+                hasNoise
+                    ? $"[bars];color=gray:s=320x60:r={FramesPerSecond},noise=c0s=60:c0f=t+u,format=gray[noise];[bars][noise]vstack"
+                    : ""
+            );
         const string Beeps = "aevalsrc='0.5*sin(2*PI*1000*t)*lt(mod(t,1),0.1)':s=48000";
         Start("ffplay", "-v", "error", "-noborder", "-left", "0", "-top", "0", "-f", "lavfi", $"{frames}[out0];{Beeps}[out1]");
     }

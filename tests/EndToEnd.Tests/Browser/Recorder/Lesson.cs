@@ -51,13 +51,21 @@ internal sealed class Lesson
         try
         {
             var (bars, corner, audio) = ($"{folder.FullName}/bars", $"{folder.FullName}/corner", $"{folder.FullName}/audio");
-            var sampled = $"format=gray,fps={SamplesPerSecond}:start_time=0";
+            var sampled = $"fps={SamplesPerSecond}:start_time=0";
             await Tool.CheckedAsync(
                 "ffmpeg",
                 [
                     .. (string[])["-v", "error", "-i", $"{platform.ManifestOf(video)}?token={token}"],
-                    .. (string[])["-vf", $"crop=iw/2:ih/18:0:ih/12,scale={Classroom.Bits}:1:flags=area,{sampled}", "-f", "rawvideo", bars],
-                    .. (string[])["-vf", $"crop=iw/5:ih/5:iw*0.76:ih*0.76,scale=4:4:flags=area,{sampled}", "-f", "rawvideo", corner],
+                    .. (string[])
+                        [
+                            "-vf",
+                            $"crop=iw/2:ih/18:0:ih/12,scale={Classroom.Bits}:1:flags=area,format=gray,{sampled}",
+                            "-f",
+                            "rawvideo",
+                            bars,
+                        ],
+                    .. (string[])
+                        ["-vf", $"crop=iw/5:ih/5:iw*0.76:ih*0.76,scale=4:4:flags=area,format=rgb24,{sampled}", "-f", "rawvideo", corner],
                     .. (string[])["-af", $"aresample={AudioRate}:async=1:min_hard_comp=0.01:first_pts=0", "-ac", "1", "-f", "s16le", audio],
                     .. (string[])["-map", "0", "-c", "copy", "-f", "null", "-"], // ffmpeg would drop an unused rendition within a frame
                 ]
@@ -120,10 +128,11 @@ internal sealed class Lesson
         }
     }
 
+    /// <summary>Firefox's fake camera changes only its colour.</summary>
     private void ReadCorner(byte[] pixels)
     {
         byte[]? last = null;
-        foreach (var (sample, each) in pixels.Chunk(16).Index())
+        foreach (var (sample, each) in pixels.Chunk(4 * 4 * 3).Index())
         {
             if (last is null || last.Zip(each).Any(pair => Math.Abs(pair.First - pair.Second) > 4))
             {

@@ -42,7 +42,9 @@ public sealed class LongRecordingTests(Platform platform)
                 var bytes = (await owner.GetAsync($"/api/v1/videos/{video}")).GetProperty("size").GetInt64();
                 rates.Add(8 * bytes / teachers[index].Seconds);
                 var levels = string.Join(' ', memory.Select(sample => sample[index] / 1_000_000));
-                TestContext.Current.TestOutputHelper!.WriteLine($"{(Engine)index}: {teachers[index].Seconds:F1} s, {bytes / 1_000_000} MB; MB of memory: {levels}");
+                TestContext.Current.TestOutputHelper!.WriteLine(
+                    $"{(Engine)index}: {teachers[index].Seconds:F1} s, {bytes / 1_000_000} MB; MB of memory: {levels}"
+                );
                 lessons.Add(await Lesson.WatchAsync(platform, owner, video, TimeSpan.FromMinutes(20)));
             }
 
@@ -106,7 +108,9 @@ public sealed class LongRecordingTests(Platform platform)
             "the first frame"
         );
         var browser = teacher.Browser.Capabilities["browserName"];
-        TestContext.Current.TestOutputHelper!.WriteLine($"{browser}: first frame {Stopwatch.GetElapsedTime(stoppedAt).TotalSeconds:F1} s after Stop");
+        TestContext.Current.TestOutputHelper!.WriteLine(
+            $"{browser}: first frame {Stopwatch.GetElapsedTime(stoppedAt).TotalSeconds:F1} s after Stop"
+        );
         return video;
     }
 

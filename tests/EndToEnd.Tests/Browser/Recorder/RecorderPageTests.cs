@@ -145,7 +145,12 @@ public sealed class RecorderPageTests(Platform platform)
 
         await Expect(page.Locator("main")).ToContainTextAsync("because the sharing was stopped", _patiently);
         Assert.Equal(video[0].GetProperty("id").GetGuid(), VideoOf(page));
-        await Poll.UntilAsync(() => DurationAsync(account, VideoOf(page)), length => length > seconds - 0.5, Timely.Within(60), "all of it");
+        await Poll.UntilAsync(
+            () => DurationAsync(account, VideoOf(page)),
+            length => length > seconds - 0.5,
+            Timely.Within(60),
+            "all of it"
+        );
     }
 
     [Fact]
