@@ -129,7 +129,7 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
         }
     }
 
-    /// <summary>Sends a request in the visitor's name, and returns the response whatever its status is. The caller disposes of it.</summary>
+    /// <summary>Sends a request in the visitor's name. The caller disposes of the response, which can have any status.</summary>
     public Task<HttpResponseMessage> RelayAsync(HttpRequestMessage request)
     {
         Address(request, accessor.HttpContext);
