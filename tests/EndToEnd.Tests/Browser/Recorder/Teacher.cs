@@ -55,7 +55,8 @@ internal sealed class Teacher(Platform platform, Classroom classroom, Engine eng
         }
 
         await _driver.StartAsync(engine, engine == Engine.Chromium ? Chromium() : Firefox());
-        Browser.Manage().Window.Position = new(330, 100); // beside the numbered frames
+        // Beside the numbered frames. Neither window covers the other, because a covered page counts as hidden.
+        Browser.Manage().Window.Position = engine == Engine.Chromium ? new(330, 160) : new(480, 0);
         await OpenAsync("/sign-in");
     }
 
