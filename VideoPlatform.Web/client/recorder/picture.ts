@@ -4,6 +4,12 @@ export const framesPerSecond = 30;
 const [maxLongSide, maxShortSide] = [1920, 1080];
 const cornerShare = 0.25;
 
+/**
+ * Chromium's audio mix was measured 25 to 80 ms behind a captured screen, so the screen is drawn one frame later there. A camera has a
+ * delay of its own. Only browsers that are built on Chromium have this property.
+ */
+const hasLateAudio = 'userAgentData' in navigator;
+
 /** One track, played off the page. */
 class Layer {
   readonly video = Object.assign(document.createElement('video'), { muted: true, playsInline: true });
@@ -45,7 +51,9 @@ class Layer {
 export class Picture {
   readonly main = new Layer();
   readonly corner = new Layer();
+  isScreen = false;
   readonly #context: CanvasRenderingContext2D;
+  readonly #next = document.createElement('canvas').getContext('2d', { alpha: false }) as CanvasRenderingContext2D;
   #track?: MediaStreamTrack;
 
   constructor(readonly canvas: HTMLCanvasElement) {
@@ -62,16 +70,23 @@ export class Picture {
   draw(): void {
     if (this.main.isShown && this.#track?.readyState !== 'live') this.#fit(this.main.video);
     const { width, height } = this.canvas;
-    this.#context.fillRect(0, 0, width, height);
-    if (this.main.isShown) {
-      const [w, h] = sizeWithin(this.main.video, width, height);
-      this.#context.drawImage(this.main.video, Math.round((width - w) / 2), Math.round((height - h) / 2), w, h);
-    }
+    const isDelayed = this.isScreen && hasLateAudio;
+    if (isDelayed) this.#context.drawImage(this.#next.canvas, 0, 0);
+    this.#drawMain(isDelayed ? this.#next : this.#context);
     if (this.corner.isShown) {
       const [w, h] = sizeWithin(this.corner.video, width * cornerShare, height * cornerShare);
       const margin = Math.round(height / 50);
       this.#context.drawImage(this.corner.video, width - w - margin, height - h - margin, w, h);
     }
+  }
+
+  #drawMain(context: CanvasRenderingContext2D): void {
+    const { width, height } = this.canvas;
+    if (context.canvas.width !== width || context.canvas.height !== height) Object.assign(context.canvas, { width, height });
+    context.fillRect(0, 0, width, height);
+    if (!this.main.isShown) return;
+    const [w, h] = sizeWithin(this.main.video, width, height);
+    context.drawImage(this.main.video, Math.round((width - w) / 2), Math.round((height - h) / 2), w, h);
   }
 
   #fit({ videoWidth, videoHeight }: HTMLVideoElement): void {

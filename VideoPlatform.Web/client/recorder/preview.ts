@@ -103,6 +103,7 @@ export class Preview {
   }
 
   #connect(): void {
+    this.picture.isScreen = this.main === 'screen';
     this.picture.main.show(this.inputs.track(this.main));
     this.picture.corner.show(this.source === 'both' ? this.inputs.track('camera') : undefined);
     this.sound?.listen([this.inputs.track('microphone'), this.inputs.screenAudio].filter(track => track !== undefined));
