@@ -34,7 +34,10 @@ public sealed class ClientContractTests
         using TemporaryFile file = new(1);
         using HttpClient http = new(new Interceptor((request, _) => RespondAsync(request)));
         VideoPlatformClient client = new(http, new() { Endpoint = new("http://127.0.0.1"), ParallelParts = 1 });
-        var methods = typeof(VideoPlatformClient).GetMethods().Where(method => Regex.IsMatch(method.Name, "^(?!Send|WaitFor).*Async$"));
+        // tus answers in headers, which have no examples. ClientTests runs UploadStreamAsync against the service.
+        var methods = typeof(VideoPlatformClient)
+            .GetMethods()
+            .Where(method => Regex.IsMatch(method.Name, "^(?!Send|WaitFor|UploadStream).*Async$"));
         foreach (var (method, text) in methods.SelectMany(_ => (string[])["talk", "course", "ch_1"], (method, text) => (method, text)))
         {
             var result = method.Invoke(
