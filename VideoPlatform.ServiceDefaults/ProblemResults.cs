@@ -26,6 +26,8 @@ public sealed class ProblemResult(
     string? challenge = null
 ) : IResult, IStatusCodeHttpResult
 {
+    public Problem Problem => problem;
+
     public int? StatusCode => problem.Status;
 
     public Task ExecuteAsync(HttpContext httpContext) =>

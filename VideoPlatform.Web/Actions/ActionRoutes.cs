@@ -5,6 +5,7 @@ using Microsoft.Extensions.Options;
 using VideoPlatform.ServiceDefaults;
 using VideoPlatform.Web.Api;
 using VideoPlatform.Web.Edits;
+using VideoPlatform.Web.Recorder;
 using static VideoPlatform.Web.Components.Marked;
 
 namespace VideoPlatform.Web.Actions;
@@ -30,6 +31,11 @@ internal static class ActionRoutes
         own.MapModerationActions();
         own.MapTrashActions();
         own.MapRetentionActions();
+        own.MapPost("/interrupted-recordings/dismiss", async (HttpContext context, PlatformApi api) =>
+        {
+            await api.Client.DismissInterruptedRecordingsAsync(context.RequestAborted);
+            return context.Done("Saved.");
+        });
         own.MapSelectionActions();
         MapStreams(own);
         own.MapAccountActions();
@@ -42,6 +48,7 @@ internal static class ActionRoutes
         own.MapChannelActions();
         own.MapWebhookActions();
         own.MapLtiActions();
+        own.MapRecordingRelay();
         own.MapGet("/events", EventsAsync);
         app.MapGet("/oembed", OEmbed.AnswerAsync).AllowHead();
         app.MapGet("/lti/jwks", LtiActions.KeysAsync).AllowHead();

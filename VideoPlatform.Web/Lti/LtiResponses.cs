@@ -15,6 +15,7 @@ public sealed record LtiVisit(
     string? Owner,
     bool? SuggestsGrade,
     bool? IsGuest,
+    Guid? AccountId,
     bool? NeedsCode = null
 );
 

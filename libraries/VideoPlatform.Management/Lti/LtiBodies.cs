@@ -59,6 +59,9 @@ public sealed record LtiSessionBody(string State, bool CanShare, bool IsConnecte
 
     /// <summary>Present if the account has a second factor. An instructor can share only after `sendLtiCode`.</summary>
     public bool? NeedsCode { get; init; }
+
+    /// <summary>Present with `can_share`: the account that gets the person's uploads and recordings.</summary>
+    public Guid? AccountId { get; init; }
 }
 
 /// <param name="Played">Up to 1,000 ranges, in the player's seconds. Empty to read the score.</param>
