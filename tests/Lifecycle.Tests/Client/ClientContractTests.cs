@@ -84,6 +84,7 @@ public sealed class ClientContractTests
             new[] { text },
             new Guid[1],
             new PlayedSpan[] { new(0, 1) },
+            new CutInfo[] { new(0, 1) },
             new ChapterInfo[] { new(0, text) },
             new LiveEndpoint[] { new(text, BackupUrl: text) },
         ];

@@ -15,6 +15,13 @@ public sealed class ReplayTests(LiveStack stack) : IClassFixture<LiveStack>
             insert into video_versions (video_id, version, catalogue, conformance, media, range_start) values ($1, 2, '{}', '{}', '{}', 4)
             """
     )]
+    [InlineData(
+        """
+            with served as (update videos set version = 2 where id = $1)
+            insert into video_versions (video_id, version, catalogue, conformance, media, range_cuts)
+            values ($1, 2, '{}', '{}', '{}', '{4,5}')
+            """
+    )]
     public async Task The_replay_is_whole_from_the_end_until_its_recording_is_hidden_or_cut(string change)
     {
         var broadcast = await stack.BeginAsync();
