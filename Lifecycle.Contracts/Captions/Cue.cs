@@ -67,16 +67,17 @@ public static class CueTimes
     public static IEnumerable<Cue> InSourceOf(this IEnumerable<Cue> shown, SourceRange range)
     {
         var parts = InMilliseconds(range).Parts();
-        return from cue in shown
-            from part in parts
-            let start = (int)Math.Max(part.Start, cue.Start + part.Skipped)
-            let end = (int)Math.Min(part.End, cue.End + part.Skipped)
-            where start < end
-            select cue with
-            {
-                Start = start,
-                End = end,
-            };
+        return shown.SelectMany(cue =>
+        {
+            var pieces = parts
+                .SelectMany(part => new[] { cue }.Shifted((int)part.Skipped).Within((int)part.Start, IntOf(part.End)))
+                .ToList();
+            var longest = pieces.Select(piece => piece.End - piece.Start).DefaultIfEmpty().Max();
+            // Each piece has the whole text. A short one would show it even after the words had been cut.
+            return pieces.Where(piece => piece.End - piece.Start >= Math.Min(MinRemainder, longest));
+        });
+
+        static int IntOf(double time) => (int)Math.Min(time, int.MaxValue);
     }
 
     /// <summary>Replaces what a version shows. Cues that were trimmed off or cut stay, so that undoing the edit restores them.</summary>

@@ -44,21 +44,15 @@ public sealed class VersionRewriter(FfmpegRunner ffmpeg)
             track => TrackExcerpt.Of(track, order.Part, old.Tracks.First(), track is VideoRendition ? timing.End : long.MaxValue)
         );
         total = excerpts.Values.Sum(each => each.Starts.Count);
-        var renditions = await PrepareAsync(old.Video);
+        var video = await WriteAsync(old.Video);
         try
         {
-            renditions.AddRange(await PrepareAsync(old.Alternatives ?? []));
+            video.AddRange(await WriteAsync(old.Alternatives ?? []));
         }
         catch (Exception exception)
             when (exception is InvalidDataException or MediaFailureException { Failure.Category: not FailureCategory.Storage })
         {
             // Every player can do without them, until the next optimisation makes them again.
-        }
-
-        List<TrackPart> video = [];
-        foreach (var rendition in renditions)
-        {
-            video.Add(await rendition.WriteAsync(ct));
         }
 
         List<(TrackPart Part, int Priming)> audio = [];
@@ -88,7 +82,7 @@ public sealed class VersionRewriter(FfmpegRunner ffmpeg)
         var report = ReportOf(order.Old.Report, Conformance.OfRewritten(video, sound, catalogue), isTrimmed);
         return new(await new VersionImages(run).AddAsync(catalogue, isTrimmed, ct), report);
 
-        async Task<List<VideoRewriter>> PrepareAsync(IReadOnlyList<VideoRendition> tracks)
+        async Task<List<TrackPart>> WriteAsync(IReadOnlyList<VideoRendition> tracks)
         {
             List<VideoRewriter> prepared = [];
             foreach (var track in tracks)
@@ -98,7 +92,13 @@ public sealed class VersionRewriter(FfmpegRunner ffmpeg)
                 );
             }
 
-            return prepared;
+            List<TrackPart> written = [];
+            foreach (var rendition in prepared)
+            {
+                written.Add(await rendition.WriteAsync(ct));
+            }
+
+            return written;
         }
 
         List<VideoRendition> Describe(IReadOnlyList<VideoRendition> tracks) =>

@@ -1,5 +1,7 @@
 using System.Text;
 using System.Text.Json;
+using Lifecycle.Contracts.Captions;
+using Lifecycle.Contracts.Media;
 using Lifecycle.Contracts.Tasks;
 using Lifecycle.Store.Versions;
 
@@ -33,6 +35,16 @@ public sealed class CutTests(Studio studio) : IClassFixture<Studio>
         var video = await studio.ReadyAsync();
         Assert.Contains(reason, $"{await studio.CallAsync(video, "PUT /trim", 400, new { cuts = JsonElement.Parse(cuts) })}");
         Assert.Equal("1 current", await studio.VersionsAsync(video));
+    }
+
+    [Fact]
+    public void The_end_of_a_cue_beyond_a_join_does_not_keep_its_words_when_they_are_cut()
+    {
+        Cue[] spoken = [new(6000, 10_200, "The password")];
+
+        var stored = spoken.InSourceOf(SourceRange.Whole with { Cuts = [new(10, 20)] });
+
+        Assert.Empty(stored.ShownIn(SourceRange.Whole with { Cuts = [new(6, 20)] }));
     }
 
     [Fact]
