@@ -57,11 +57,12 @@ internal sealed class TusRecordings(
         }
 
         if (
-            await recordings.WasReplacedAsync(ended.TargetId, ct)
+            !await recordings.HasVideoAsync(ended, ct)
+            || await recordings.WasReplacedAsync(ended.TargetId, ct)
             || await stores.Objects.SizeAsync(ended.SourceKey, ct) != ended.TotalBytes
         )
         {
-            return OpenedSession.Refused(Problems.NothingReplaced, "The recording's video has another file now.");
+            return OpenedSession.Refused(Problems.NothingReplaced, "The recording's video has another file or owner now.");
         }
 
         // The key allows one continuation at a time. Of two, the shorter could end last.

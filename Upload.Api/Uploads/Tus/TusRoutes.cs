@@ -144,7 +144,7 @@ public static class TusRoutes
             .Fails(Problems.UnsupportedMediaType, Problems.UploadLocked, Problems.ChecksumMismatch, Problems.NothingReplaced);
         upload
             .Describe("tusTerminate", "Terminate an upload", HttpMethods.Delete)
-            .Note("A recording can be discarded for 30 days after it has ended. That deletes its video permanently.")
+            .Note("A recording can be discarded for 120 days after it has ended. That deletes its video permanently.")
             .Reads(_version)
             .Returns(204, "The upload and its bytes are removed.")
             .WithHeaders(TusHeaders.Resumable)

@@ -82,8 +82,9 @@ export class Backlog {
   async read(maxBytes: number): Promise<Uint8Array<ArrayBuffer>> {
     const { id, acknowledged, bytes } = this.recording;
     const unstored = [...this.#unstored]; // first, because a slice can move to the disk meanwhile
+    const isInMemory = unstored.some(slice => slice.end - slice.bytes.byteLength <= acknowledged);
     const stored = await transact<Slice[]>('readonly', (_, slices) => slices.getAll(between(id, acknowledged), maxSlicesRead)).catch(
-      failure => (unstored.length > 0 || bytes <= acknowledged ? [] : Promise.reject(failure)),
+      failure => (isInMemory || bytes <= acknowledged ? [] : Promise.reject(failure)),
     );
     const result = new Uint8Array(Math.max(0, Math.min(maxBytes, bytes - acknowledged)));
     let length = 0;

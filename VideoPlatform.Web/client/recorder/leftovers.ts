@@ -29,7 +29,13 @@ async function send(recording: Recording, tus: Tus, offer: (saved: Recording) =>
   const sender = new Sender(new Backlog(recording), tus);
   const notice = Object.assign(document.createElement('p'), { className: 'notice warn leftover', role: 'status' });
   const text = document.createElement('span');
-  const discard = button(t('Discard'), async () => (await asksToDiscard()) && sender.discard().then(() => notice.remove()));
+  let isAsking = false;
+  const discard = button(t('Discard'), async () => {
+    isAsking = true;
+    const isConfirmed = await asksToDiscard();
+    isAsking = false;
+    if (isConfirmed) await sender.discard().then(() => notice.remove());
+  });
   const clear = button(t('Keep only what was uploaded'), () => sender.clear());
   const show = () => {
     const { kind, reason = '' } = sender.trouble ?? {};
@@ -41,6 +47,7 @@ async function send(recording: Recording, tus: Tus, offer: (saved: Recording) =>
   if (recording.state !== 'discarded' && recording.bytes > 0) document.querySelector('main')?.prepend(notice);
   show();
   const outcome = await run(sender, show);
+  if (isAsking) document.querySelector<HTMLDialogElement>('#ask')?.close(); // it is too late to discard
   if (outcome === 'discarded' || outcome === 'cleared') return notice.remove();
   text.textContent = report(recording, outcome);
   notice.replaceChildren(text, outcome === 'missing' ? '' : offer(recording));

@@ -22,6 +22,12 @@ internal sealed record PendingEdit(Guid JobId, int Version, EditKind Kind, bool 
 /// <summary>What every change of a READY video needs to know and note about its edits.</summary>
 internal static class PendingEdits
 {
+    /// <summary>Whether the video has been given a file that is not of its recording.</summary>
+    internal const string WasReplaced = """
+        select exists (select from videos v join jobs j on j.video_id = $1 and j.source_key = v.source_key and j.state <> 'cancelled'
+            where v.replaces = $1 and not v.is_tus_recording)
+        """;
+
     /// <summary>SQL: whether job <c>j</c> makes a version that can still be published.</summary>
     public const string IsPendingSql = $"(j.kind = 'ingest' or j.edit is not null) and {ObjectReferences.KeepsResultsSql}";
 

@@ -79,6 +79,8 @@ public sealed class Quotas(LifecycleDatabase database, QuotaPolicy policy)
         left join upload_sessions s on s.video_id = v.id and v.state = 'UPLOADING'
         """;
 
+    private static readonly string _dayOfUpload = Day.Replace("now()", "(select created_at from videos where id = $3)");
+
     /// <returns>Null if there is no such account.</returns>
     public async Task<QuotaUse?> UseAsync(Guid userId, CancellationToken ct)
     {
@@ -160,7 +162,7 @@ public sealed class Quotas(LifecycleDatabase database, QuotaPolicy policy)
         }
     }
 
-    /// <summary>Returns the bytes that the account's other uploads of the day leave for one that is open.</summary>
+    /// <summary>Returns the bytes that an open upload gets beside the account's others of the day on which it began.</summary>
     /// <returns>Null if there is no such quota.</returns>
     internal async Task<(long Bytes, DateTimeOffset ResetsAt)?> LeftForAsync(
         NpgsqlConnection connection,
@@ -173,7 +175,7 @@ public sealed class Quotas(LifecycleDatabase database, QuotaPolicy policy)
             : await connection.FirstAsync(
                 $"""
                 select coalesce(sum(coalesce(v.source_bytes, s.total_size, 0)), 0)::bigint, max(day.begins) + interval '24 hours'
-                from {Day} left join videos v on v.owner_id = $1 and v.id <> $3 and {Today}
+                from {_dayOfUpload} left join videos v on v.owner_id = $1 and v.id <> $3 and {Today}
                 left join upload_sessions s on s.video_id = v.id and v.state = 'UPLOADING'
                 """,
                 [userId, policy.ResetHour, videoId],

@@ -6,8 +6,8 @@ namespace Lifecycle.Store.Uploads;
 /// <summary>Stores what tus recordings have beyond other uploads (ADR 89). Several can make one video.</summary>
 public sealed class Recordings(LifecycleDatabase database)
 {
-    /// <summary>How long an ended recording can be continued or discarded. It covers a school's holidays, except the longest.</summary>
-    public static readonly TimeSpan KeptFor = TimeSpan.FromDays(30);
+    /// <summary>How long an ended recording can be continued or discarded. It covers a school's summer holidays.</summary>
+    public static readonly TimeSpan KeptFor = TimeSpan.FromDays(120);
 
     /// <summary>Marks a new upload as a recording, before anything of it is in the object store.</summary>
     /// <param name="continues">The video whose file it will replace, if any.</param>
@@ -42,14 +42,7 @@ public sealed class Recordings(LifecycleDatabase database)
 
     /// <summary>Whether the video has been given a file that is not of its recording. A continuation would undo that.</summary>
     public Task<bool> WasReplacedAsync(Guid videoId, CancellationToken ct) =>
-        database.Source.ScalarAsync<bool>(
-            """
-            select exists (select from videos v join jobs j on j.video_id = $1 and j.source_key = v.source_key and j.state <> 'cancelled'
-                where v.replaces = $1 and not v.is_tus_recording)
-            """,
-            [videoId],
-            ct
-        );
+        database.Source.ScalarAsync<bool>(PendingEdits.WasReplaced, [videoId], ct);
 
     /// <summary>Removes the notice that a video's recording was interrupted, and its mail if that is unsent.</summary>
     /// <returns>The number of notices.</returns>

@@ -67,6 +67,7 @@ internal static class VersionJobs
             video is null
             || video.OwnerId != upload.OwnerId
             || !(continues ? VideoLifecycle.IsVisible(video.State) : video.State == VideoState.Ready)
+            || (continues && await transaction.Connection.ScalarAsync<bool>(PendingEdits.WasReplaced, [videoId], ct))
         )
         {
             return;

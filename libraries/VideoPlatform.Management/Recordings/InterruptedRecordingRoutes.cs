@@ -34,7 +34,7 @@ internal static class InterruptedRecordingRoutes
             .RequireAuthorization();
         own.MapGet("/", ListAsync)
             .Describe("listInterruptedRecordings", "List your recordings that the server has ended")
-            .Note("Each is listed for 30 days, or until it is continued or dismissed.")
+            .Note("Each is listed for 120 days, or until it is continued or dismissed.")
             .Returns<InterruptedRecordingsBody>(200, "The recordings.")
             .WithExample($$"""{"recordings":[{"video_id":"{{Example.Video}}","title":"Cells","ended_at":"2025-01-17T10:30:00Z"}]}""");
         own.MapDelete("/", DismissAsync)

@@ -91,6 +91,33 @@ public sealed class ContinuedRecordingTests(Studio studio) : IClassFixture<Studi
         await (await DeferredUpload.PostAsync(_client, ended.Continued)).ProblemAsync(409, "nothing-replaced");
     }
 
+    [Fact]
+    public async Task A_continuation_does_not_undo_a_replacement_that_was_made_meanwhile()
+    {
+        var ended = await RecordAsync([0, 1]);
+        await studio.PublishAsync();
+        var next = await DeferredUpload.CreateAsync(_client, ended.Continued);
+        await studio.ReplaceAsync(ended.Video);
+        var versions = await studio.VersionsAsync(ended.Video);
+
+        await next.EndAsync([2]);
+
+        Assert.Equal(versions, await studio.VersionsAsync(ended.Video));
+    }
+
+    [Fact]
+    public async Task A_recording_that_was_handed_over_cannot_be_continued()
+    {
+        var ended = await RecordAsync([0, 1]);
+        (await Studio.SignUpAsync(studio.Owner.BaseAddress!)).Dispose();
+        await studio.Store.ExecuteAsync(
+            "update videos set owner_id = (select id from users order by id desc limit 1) where id = $1",
+            ended.Video
+        );
+
+        await (await DeferredUpload.PostAsync(_client, ended.Continued)).ProblemAsync(409, "nothing-replaced");
+    }
+
     private async Task<DeferredUpload> RecordAsync(byte[] bytes)
     {
         await studio.Store.ExecuteAsync("update jobs set state = 'paused' where state in ('queued', 'processing')");

@@ -48,8 +48,9 @@ public sealed partial class RecordingTests(SharedStore shared)
     [Theory]
     [InlineData("storage", 507)]
     [InlineData("quota:dailyBytes", 429)]
+    [InlineData("quota:dailyBytes", 429, 1)]
     [InlineData("Uploads:BudgetBytes", 507)]
-    public async Task Recordings_at_the_same_time_share_a_limit_to_the_byte(string limit, int status)
+    public async Task Recordings_at_the_same_time_share_a_limit_to_the_byte(string limit, int status, int daysAgo = 0)
     {
         const long Bytes = 20_500;
         var stored = limit == "Uploads:BudgetBytes" ? await Store.Get<Lifecycle.Store.Uploads.UploadStore>().StoredBytesAsync(Ct) : 0;
@@ -58,6 +59,11 @@ public sealed partial class RecordingTests(SharedStore shared)
         using SessionClient one = Client.At(hosts[0].Http.BaseAddress!),
             two = Client.At(hosts[1].Http.BaseAddress!);
         var recordings = await Task.WhenAll(new[] { one, two, one, two }.Select(client => RecordAsync([0], client)));
+        await Store.ExecuteAsync(
+            "update videos set created_at = created_at - make_interval(days => $2) where owner_id = $1",
+            one.UserId,
+            daysAgo
+        );
 
         await Task.WhenAll(recordings.Select(FillAsync));
 
