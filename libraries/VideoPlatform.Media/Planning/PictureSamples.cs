@@ -115,7 +115,7 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
                 path,
                 demuxer,
                 [
-                    .. "-skip_loop_filter all".Split(' '), // nobody looks at the pixels
+                    .. "-skip_loop_filter all".Split(' '), // the pixels are not used
                     .. $"-select_streams {stream} -read_intervals {intervals} -show_entries {Entries} -of compact=item_sep=,".Split(' '),
                 ],
                 Add,
