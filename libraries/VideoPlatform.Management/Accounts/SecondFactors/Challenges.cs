@@ -4,7 +4,7 @@ using System.Text;
 
 namespace VideoPlatform.Management.Accounts.SecondFactors;
 
-/// <summary>What somebody has proved before the code. Each way has its own limit of guesses.</summary>
+/// <summary>What a client has proved before the code. Each way has its own limit of guesses.</summary>
 internal enum SignInWay
 {
     Password,

@@ -54,7 +54,7 @@ internal sealed class SecondFactorCheck(
             return (Problems.CodeRequired.ToResult(), false);
         }
 
-        // The guesses of somebody who knew an earlier password no longer count.
+        // The guesses of an intruder who knew an earlier password no longer count.
         var bucket = $"code {way} {factor.Id} {await challenges.PasswordStampAsync(userId, ct)}";
         var decision = await buckets.TakeAsync(bucket, _guesses, ct);
         if (!decision.Admitted)

@@ -8,7 +8,7 @@ internal sealed record SecondFactor(Guid UserId, Guid Id, byte[] Secret, int Rec
 /// <param name="LoginId">The login that stays. Without one, an account that has a second factor keeps that.</param>
 internal sealed record NewFactor(byte[] Secret, long Step, string[] RecoveryCodes, Guid? LoginId, bool ReplacesKeys)
 {
-    /// <summary>Set if single sign-on needs no code. Somebody with the password could have connected their own identity.</summary>
+    /// <summary>Set if single sign-on needs no code. An intruder with the password could have connected their own identity.</summary>
     public bool DistrustsIdentity { get; init; }
 }
 
@@ -35,7 +35,7 @@ internal sealed class SecondFactorStore(LifecycleDatabase database)
     public Task<List<Guid>> WhichHaveAsync(Guid[] userIds, CancellationToken ct) =>
         database.Source.ListAsync("select user_id from second_factors where user_id = any($1)", [userIds], row => row.GetGuid(0), ct);
 
-    /// <summary>Also ends what somebody with the password may hold: the other logins, and links to this or an admin's account.</summary>
+    /// <summary>Also ends what an intruder with the password may hold: the other logins, and links to this or an admin's account.</summary>
     /// <param name="user">As it was when the password was checked.</param>
     /// <returns>The account, or null if it has changed since, or the login has ended.</returns>
     public async Task<User?> SetUpAsync(User user, NewFactor factor, CancellationToken ct)

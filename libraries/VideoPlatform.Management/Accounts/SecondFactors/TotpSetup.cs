@@ -2,7 +2,7 @@ using VideoPlatform.Management.Branding;
 
 namespace VideoPlatform.Management.Accounts.SecondFactors;
 
-/// <summary>Sets an authenticator app up. Nothing is stored before its first code, so an abandoned setup locks nobody out.</summary>
+/// <summary>Sets an authenticator app up. Nothing is stored before its first code, so an abandoned setup changes nothing.</summary>
 internal sealed class TotpSetup(
     SecondFactorStore store,
     TotpSecrets secrets,
