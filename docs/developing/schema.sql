@@ -1880,12 +1880,22 @@ create table upload_sessions (
     lock_wanted boolean not null default false,
     created_at timestamp with time zone not null default now(),
     expires_at timestamp with time zone not null,
+    is_deferred boolean not null default false,
+    earlier_tails text[] not null default '{}'::text[],
+    copied_bytes bigint not null default 0,
+    ends_at timestamp with time zone,
+    interrupted_at timestamp with time zone,
+    mail_due timestamp with time zone,
+    mail_attempts integer not null default 0,
     PRIMARY KEY (id),
     CHECK (received >= 0 AND received <= total_size),
     CHECK (kind = ANY (ARRAY['parts'::text, 'tus'::text, 'partial'::text, 'final'::text])),
-    CHECK (total_size > 0)
+    CHECK (total_size > 0 OR is_deferred)
 );
+CREATE INDEX upload_sessions_ending ON upload_sessions USING btree (ends_at) WHERE ends_at IS NOT NULL;
 CREATE INDEX upload_sessions_expiry ON upload_sessions USING btree (expires_at);
+CREATE INDEX upload_sessions_interrupted ON upload_sessions USING btree (owner_id) WHERE interrupted_at IS NOT NULL;
+CREATE INDEX upload_sessions_mail ON upload_sessions USING btree (mail_due) WHERE mail_due IS NOT NULL;
 CREATE INDEX upload_sessions_owner ON upload_sessions USING btree (owner_id, id DESC);
 CREATE INDEX upload_sessions_video ON upload_sessions USING btree (video_id);
 CREATE UNIQUE INDEX upload_sessions_idempotency ON upload_sessions USING btree (owner_id, idempotency_key) WHERE idempotency_key IS NOT NULL;
@@ -2107,6 +2117,7 @@ create table videos (
     hold_review_on date,
     hold_owner_id uuid,
     description_cuts double precision[] not null default '{}'::double precision[],
+    is_tus_recording boolean not null default false,
     PRIMARY KEY (id),
     CHECK (privacy = ANY (ARRAY['public'::text, 'unlisted'::text, 'internal'::text, 'private'::text])),
     CHECK (state = ANY (ARRAY['UPLOADING'::text, 'COMPLETING'::text, 'ABORTING'::text, 'UPLOADED'::text, 'PROCESSING'::text, 'READY'::text, 'FAILED'::text, 'DELETED'::text])),

@@ -19,7 +19,7 @@ internal static class TotpRoutes
 
     public static IServiceCollection AddSecondFactors(this IServiceCollection services)
     {
-        services.AddSingleton<SecondFactorStore>().AddSingleton<TotpSecrets>().AddSingleton<Challenges>().AddSingleton<TotpSetup>();
+        services.AddSingleton<SecondFactorStore>().AddSingleton<TotpSecrets>().AddSingleton<Challenges>().AddSingleton<AppSetup>();
         services.AddSingleton<SecondFactorCheck>().AddSingleton<OwnerCheck>().AddSingleton<SecondFactorMailer>();
         return services
             .AddHostedService(provider => provider.GetRequiredService<SecondFactorMailer>())
@@ -102,7 +102,7 @@ internal static class TotpRoutes
         HttpContext http,
         Caller caller,
         OwnerCheck owner,
-        TotpSetup setup
+        AppSetup setup
     ) =>
         owner.ThenAsync(caller, request.Password, http, user =>
             setup.BeginAsync(user, new(SignInWay.Password, LoginId: caller.LoginId), http.RequestAborted)
@@ -112,7 +112,7 @@ internal static class TotpRoutes
         TotpCodeRequest request,
         Caller caller,
         Challenges challenges,
-        TotpSetup setup,
+        AppSetup setup,
         CancellationToken ct
     ) =>
         await challenges.ReadAsync(request.Challenge, ct) is (var user, { LoginId: { } login } challenge) && login == caller.LoginId
@@ -154,7 +154,7 @@ internal static class TotpRoutes
         ChallengeRequest request,
         Challenges challenges,
         SecondFactorStore store,
-        TotpSetup setup,
+        AppSetup setup,
         CancellationToken ct
     ) =>
         await challenges.ReadAsync(request.Challenge, ct) is (var user, { Secret: null } challenge)
@@ -166,7 +166,7 @@ internal static class TotpRoutes
         TotpCodeRequest request,
         HttpRequest http,
         Challenges challenges,
-        TotpSetup setup,
+        AppSetup setup,
         LoginIssuer issuer,
         CancellationToken ct
     ) =>

@@ -3,7 +3,7 @@ using VideoPlatform.Management.Branding;
 namespace VideoPlatform.Management.Accounts.SecondFactors;
 
 /// <summary>Sets an authenticator app up. Nothing is stored before its first code, so an abandoned setup changes nothing.</summary>
-internal sealed class TotpSetup(
+internal sealed class AppSetup(
     SecondFactorStore store,
     TotpSecrets secrets,
     Challenges challenges,
