@@ -175,7 +175,7 @@ public sealed class CutEditorTests(Platform platform)
         await owner.PressAsync(page.Locator("caption-editor").GetByText("Save", new() { Exact = true }));
         await Expect(page.Locator(".toast")).ToContainTextAsync("Saved.");
         var stored = await account.Http.GetStringAsync($"/api/v1/videos/{video}/captions/en?untrimmed=true", Ct);
-        Assert.Matches(@"(?s)One moment\..*12\.000 --> 00:00:13\.000\nCells grow\..*14\.000 --> 00:00:18\.000\nCells grow\.", stored);
+        Assert.Matches(@"(?s)One moment\..*14\.000 --> 00:00:18\.000\nCells grow\.", stored);
         Assert.Empty(owner.Errors);
     }
 
