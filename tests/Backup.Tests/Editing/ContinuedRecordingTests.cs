@@ -100,7 +100,7 @@ public sealed class ContinuedRecordingTests(Studio studio) : IClassFixture<Studi
         await studio.ReplaceAsync(ended.Video);
         var versions = await studio.VersionsAsync(ended.Video);
 
-        await next.EndAsync([2]);
+        await (await next.TryAsync([2], ("Upload-Length", "3"))).ProblemAsync(409, "nothing-replaced");
 
         Assert.Equal(versions, await studio.VersionsAsync(ended.Video));
     }
