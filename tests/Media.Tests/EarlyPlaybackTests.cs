@@ -101,6 +101,21 @@ public sealed class EarlyPlaybackTests
         Assert.All(plan.Chunks, chunk => Assert.Null(chunk.Renditions));
     }
 
+    [Fact]
+    public async Task Five_segments_in_the_small_ladder_of_a_lecture_have_an_opening()
+    {
+        var plan = await Pipeline.PlanAsync(
+            await ClipAsync(),
+            _settings with
+            {
+                Ladder = [new(180, 600), new(60, 200)],
+                SegmentSeconds = 4,
+            }
+        );
+        Assert.Equal(5, plan.Video!.Segments.Count);
+        Assert.True(plan.HasOpening);
+    }
+
     /// <summary>It would be decoded twice, for renditions that are smaller than it is.</summary>
     [Fact]
     public async Task A_video_that_is_mostly_decoding_has_no_opening()

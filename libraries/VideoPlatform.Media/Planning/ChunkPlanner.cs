@@ -11,7 +11,7 @@ internal static class ChunkPlanner
     /// <summary>The opening is at most this part of all segments, so that short videos have none.</summary>
     private const double MaxOpeningPart = 0.2;
 
-    /// <summary>The opening is decoded twice. This is the maximum cost of that, as a part of the work for the whole video.</summary>
+    /// <summary>The opening is decoded twice. This is what that may cost, to the nearest segment, as a part of all the work.</summary>
     private const double MaxOpeningCost = 0.025;
 
     /// <summary>Fewer frames are encoded in the time that a second process needs to start.</summary>
@@ -152,12 +152,14 @@ internal static class ChunkPlanner
     /// <param name="decoding">The cost of decoding a frame, in encoded pixels.</param>
     private static int OpeningSegments(VideoPlan video, double decoding, MediaSettings settings)
     {
-        var part = Math.Min(MaxOpeningPart, MaxOpeningCost * (PixelsOf(video.Renditions) + decoding) / decoding);
+        var affordable = MaxOpeningCost * (PixelsOf(video.Renditions) + decoding) / decoding;
         // The long segments of a copy must not cost a video its opening.
         var segments = video.Renditions[0].IsCopied
             ? Math.Ceiling(VideoPlan.SecondsOf(video.EndTicks) / settings.SegmentSeconds)
             : video.Segments.Count;
-        return video.Renditions.Count > 1 ? Math.Min(settings.OpeningSegments, (int)(segments * part)) : 0;
+        // Rounding down would take the opening from a short lecture, whose ladder is small.
+        var most = (int)Math.Min(segments * MaxOpeningPart, Math.Round(segments * affordable));
+        return video.Renditions.Count > 1 ? Math.Min(settings.OpeningSegments, most) : 0;
     }
 
     private static long PixelsOf(IEnumerable<RenditionPlan> renditions) =>
