@@ -116,7 +116,12 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
         var prober = new SourceProbe(ffmpeg, settings, workDir);
         var original = await prober.ProbeUploadAsync(path, ct);
         var header = await SourceHeader.ReadAsync(path, original, ct);
-        var seconds = await PacketIndex.SecondsAsync(prober, path, original, ct);
+        var cuts = CutIndex.For(original, settings);
+        // A file that was written while it was recorded, as by a browser, declares no length over which samples could be spread.
+        var counted = original is { DurationSeconds: <= 0, Demuxer: "matroska" or "mov" }
+            ? await PacketIndex.ReadAsync(prober, path, original, cuts, settings.MaxFrames, ct)
+            : null;
+        var seconds = counted?.SecondsOf(original) ?? original.DurationSeconds;
         var widening = await AudioSamples.WideningAsync(prober, path, original, seconds, ct);
         progress?.Report(0.1);
 
@@ -134,13 +139,15 @@ public sealed class MediaPlanner(FfmpegRunner ffmpeg)
             normalized = await normalizer.RemuxAsync(path, original, header, lacksTimes, widening, workDir, scratchDir, ct);
             readPath = Path.GetFullPath(normalized.File.PathIn(scratchDir));
             probe = await prober.ProbeAsync(readPath, "matroska", ct);
+            (seconds, counted) = (probe.DurationSeconds, null);
             progress?.Report(0.5);
         }
 
-        var cuts = normalized is null && widening.Count == 0 ? CutIndex.For(probe, settings) : null;
-        seconds = normalized is null ? seconds : probe.DurationSeconds;
+        cuts = normalized is null && widening.Count == 0 ? cuts : null;
         var sampling = SampleAsync(prober, readPath, probe, seconds, ct);
-        var packets = PacketIndex.ReadAsync(prober, readPath, probe, cuts, settings.MaxFrames, ct);
+        var packets = counted is null
+            ? PacketIndex.ReadAsync(prober, readPath, probe, cuts, settings.MaxFrames, ct)
+            : Task.FromResult(counted);
         var motion = MotionAsync();
         var track = normalized is null && probe.Video is { } video ? header.Tracks.GetValueOrDefault(video.Index) : null;
         var indexing = PacketIndex.FramesAsync(prober, readPath, probe, packets, sampling, track, settings.MaxFrames, ct);

@@ -46,7 +46,7 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
             : null;
     }
 
-    /// <param name="fields">The packet's stream_index, pts, duration, size and flags.</param>
+    /// <param name="fields">The packet's stream_index, pts, duration, size, pos and flags.</param>
     public void Add(int stream, TimeBase timeBase, ReadOnlySpan<string> fields)
     {
         if (_isUnfit || (stream != video.Index && stream != audio?.Index))
@@ -54,14 +54,14 @@ internal sealed class CutIndex(VideoStream video, AudioStream? audio, int segmen
             return; // no data is needed for a source that is not copied
         }
         var known = long.TryParse(fields[1], out var pts) & int.TryParse(fields[3], out var size);
-        var isDiscarded = fields[4].Contains('D');
+        var isDiscarded = fields[5].Contains('D');
         if (!known)
         {
             _isUnfit = true;
         }
         else if (stream == video.Index)
         {
-            AddPicture(timeBase.ToTicks(pts), size, fields[4].Contains('K'), isDiscarded);
+            AddPicture(timeBase.ToTicks(pts), size, fields[5].Contains('K'), isDiscarded);
         }
         else
         {

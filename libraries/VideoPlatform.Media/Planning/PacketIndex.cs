@@ -42,35 +42,42 @@ internal static class PacketIndex
         List<long> keyFrames = [];
         GopIndex gops = new();
         var alpha = AlphaFrames.None;
+        using var vp8 = probe is { Demuxer: "matroska", Video.CodecName: "vp8" } ? new Vp8Frames(path) : null;
         await prober.ReadAsync(
             path,
             probe.Demuxer,
-            ["-show_entries", "packet=stream_index,pts,duration,size,flags:packet_side_data=side_data_type"],
+            ["-show_entries", "packet=stream_index,pts,duration,size,pos,flags:packet_side_data=side_data_type"],
             fields =>
             {
-                // stream_index,pts,duration,size,flags; side data can follow.
-                if (fields.Length < 5 || !int.TryParse(fields[0], out var index) || !streams.TryGetValue(index, out var times))
+                if (
+                    fields is not [var stream, var pts, var duration, var size, var position, var flags, ..]
+                    || !int.TryParse(stream, out var index)
+                    || !streams.TryGetValue(index, out var times)
+                )
                 {
                     return;
                 }
+                var (isKey, isShown) = (flags.Contains('K'), !flags.Contains('D'));
                 cuts?.Add(index, times.Base, fields);
-                if (index == video?.Index)
+                if (isShown)
                 {
-                    alpha = (alpha, fields.Contains("Matroska BlockAdditional")) switch
-                    {
-                        (AlphaFrames.None, true) => AlphaFrames.ToTheEnd,
-                        (AlphaFrames.ToTheEnd, false) => AlphaFrames.Interrupted,
-                        _ => alpha,
-                    };
+                    times.Add(pts, duration, keep: index == video?.Index);
                 }
-                if (index == video?.Index && long.TryParse(fields[1], out var pts) && int.TryParse(fields[3], out var size))
+                if (index != video?.Index)
                 {
-                    gops.Add(times.Base.ToTicks(pts), size, fields[4].Contains('K'), !fields[4].Contains('D'));
+                    return;
                 }
-                if (!fields[4].Contains('D'))
+                vp8?.Add(size, position, isKey);
+                alpha = (alpha, fields.Contains("Matroska BlockAdditional")) switch
                 {
-                    times.Add(fields[1], fields[2], keep: index == video?.Index);
-                    if (index == video?.Index && fields[4].Contains('K') && long.TryParse(fields[1], out var time))
+                    (AlphaFrames.None, true) => AlphaFrames.ToTheEnd,
+                    (AlphaFrames.ToTheEnd, false) => AlphaFrames.Interrupted,
+                    _ => alpha,
+                };
+                if (long.TryParse(pts, out var time) && int.TryParse(size, out var bytes))
+                {
+                    gops.Add(times.Base.ToTicks(time), bytes, isKey, isShown);
+                    if (isKey && isShown)
                     {
                         keyFrames.Add(times.Base.ToTicks(time));
                     }
@@ -82,7 +89,7 @@ internal static class PacketIndex
         {
             times.Complete();
         }
-        return new(streams, keyFrames, gops, alpha);
+        return new(streams, keyFrames, gops, alpha, vp8?.AreAllShown ?? _onePacketOneFrame.Contains(video?.CodecName ?? ""));
     }
 
     /// <summary>Finds the frames' times: those of the packets if each is one frame, and otherwise by decoding.</summary>
@@ -98,7 +105,7 @@ internal static class PacketIndex
         CancellationToken ct
     )
     {
-        var (streams, keyFrames, gops, alpha) = await reading;
+        var (streams, keyFrames, gops, alpha, areFrames) = await reading;
         if (probe.Video is not { } video)
         {
             return new SourceIndex(null, streams);
@@ -108,9 +115,7 @@ internal static class PacketIndex
         var isInterlaced = video.IsInterlaced || (await sampling)?.IsInterlaced == true;
         var aspects = (await sampling)?.ChangesOnlyAspect == true ? new AspectChanges() : null;
         var fromPackets =
-            packets.MissingTimes == 0
-            && !isInterlaced
-            && (_onePacketOneFrame.Contains(video.CodecName!) || await Vp8Frames.AreAllShownAsync(prober, path, probe, ct))
+            packets.MissingTimes == 0 && !isInterlaced && areFrames
                 ? SourceIndex.Of(probe, streams, keyFrames) with
                 {
                     Gops = gops,
@@ -150,27 +155,17 @@ internal static class PacketIndex
         frames.HoldLast(header?.LastDuration ?? 0, probe.RawOf(video).Seconds);
         return (fromPackets ?? new(FrameTimes.From(frames, probe.EndSeconds), streams)) with { Aspects = aspects, Alpha = alpha };
     }
-
-    /// <summary>
-    /// Returns the length over which samples are spread. A file that was written while it was recorded, as by a browser, declares none, so
-    /// its packets are read for it.
-    /// </summary>
-    public static async Task<double> SecondsAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct)
-    {
-        if (probe.DurationSeconds > 0 || probe.Demuxer is not ("matroska" or "mov"))
-        {
-            return probe.DurationSeconds;
-        }
-        var stream = (MediaStream?)probe.Video ?? probe.Audio.First();
-        StreamTimes times = new(TimeBase.Of(probe.RawOf(stream)), maxKept: 0);
-        string[] arguments = ["-select_streams", $"{stream.Index}", "-show_entries", "packet=pts"];
-        await prober.ReadAsync(path, probe.Demuxer, arguments, fields => times.Add(fields[0], "", keep: false), ct);
-        times.Complete();
-        return times.Count == 0 ? 0 : VideoPlan.SecondsOf(times.End) - probe.StartSeconds;
-    }
 }
 
-internal sealed record Packets(Dictionary<int, StreamTimes> Streams, List<long> KeyFrames, GopIndex Gops, AlphaFrames Alpha);
+/// <param name="AreFrames">Whether each packet of the video is one frame or field that is shown.</param>
+internal sealed record Packets(Dictionary<int, StreamTimes> Streams, List<long> KeyFrames, GopIndex Gops, AlphaFrames Alpha, bool AreFrames)
+{
+    /// <summary>Returns the length of the video, or without one that of the audio.</summary>
+    public double SecondsOf(IMediaAnalysis probe) =>
+        Streams[probe.Video?.Index ?? probe.Audio.First().Index] is { Count: > 0 } times
+            ? VideoPlan.SecondsOf(times.End) - probe.StartSeconds
+            : 0;
+}
 
 /// <summary>Which frames of a WebM file have alpha. Chromium declares it for every recording, and adds it as needed.</summary>
 internal enum AlphaFrames

@@ -50,7 +50,7 @@ internal sealed record PictureSamples(PictureSize? Largest, bool IsInterlaced, b
         return Enumerable.Range(0, points).Select(i => first + (i * duration / points));
     }
 
-    /// <param name="seconds">See <see cref="PacketIndex.SecondsAsync"/>.</param>
+    /// <param name="seconds">The length over which the samples are spread.</param>
     /// <exception cref="MediaUnusableException">No picture can be decoded.</exception>
     public static async Task<PictureSamples> ReadAsync(
         SourceProbe prober,

@@ -1,4 +1,4 @@
-using FFMpegCore;
+using Microsoft.Win32.SafeHandles;
 
 namespace VideoPlatform.Media.Planning;
 
@@ -6,7 +6,7 @@ namespace VideoPlatform.Media.Planning;
 /// Finds out without decoding whether each packet of VP8 in WebM is a frame that is shown (RFC 6386, 9.1). Browsers record only those.
 /// Slower encoders also write frames that are only referred to.
 /// </summary>
-internal static class Vp8Frames
+internal sealed class Vp8Frames(string path) : IDisposable
 {
     /// <summary>A block begins with a track number of one byte, a time of two, and flags.</summary>
     private const int BlockHeader = 4;
@@ -15,38 +15,26 @@ internal static class Vp8Frames
     private const int IsShown = 0x10;
     private const int LacingFlags = 0x06;
 
-    public static async Task<bool> AreAllShownAsync(SourceProbe prober, string path, IMediaAnalysis probe, CancellationToken ct)
+    private readonly SafeFileHandle _file = File.OpenHandle(path);
+    private bool? _areShown;
+
+    public bool AreAllShown => _areShown is true;
+
+    /// <summary>Adds the next packet, with its size and position as ffprobe prints them.</summary>
+    public void Add(string size, string position, bool isKey)
     {
-        if (probe is not { Demuxer: "matroska", Video: { CodecName: "vp8" } video })
-        {
-            return false;
-        }
-        using var file = File.OpenHandle(path);
-        var (areShown, isFirst, head) = (true, true, new byte[BlockHeader + 6]);
-        await prober.ReadAsync(
-            path,
-            probe.Demuxer,
-            ["-select_streams", $"{video.Index}", "-show_entries", "packet=size,pos,flags"],
-            fields =>
-            {
-                if (areShown && fields is [[>= '0' and <= '9', ..] size, var position, var flags, ..])
-                {
-                    var isKey = flags.Contains('K');
-                    areShown =
-                        int.TryParse(size, out var bytes)
-                        && bytes >= head.Length - BlockHeader
-                        && long.TryParse(position, out var offset)
-                        && offset >= 0
-                        && RandomAccess.Read(file, head, offset) == head.Length
-                        && IsShownFrame(head, isKey)
-                        && (isKey || !isFirst);
-                    isFirst = false;
-                }
-            },
-            ct
-        );
-        return areShown && !isFirst;
+        Span<byte> head = stackalloc byte[BlockHeader + 6];
+        _areShown =
+            (_areShown ?? isKey)
+            && int.TryParse(size, out var bytes)
+            && bytes >= head.Length - BlockHeader
+            && long.TryParse(position, out var offset)
+            && offset >= 0
+            && RandomAccess.Read(_file, head, offset) == head.Length
+            && IsShownFrame(head, isKey);
     }
+
+    public void Dispose() => _file.Dispose();
 
     /// <summary>The start code of key frames confirms that the bytes are stored as they are, neither laced nor compressed.</summary>
     private static bool IsShownFrame(ReadOnlySpan<byte> block, bool isKey) =>
