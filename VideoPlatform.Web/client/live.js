@@ -30,9 +30,10 @@ function show(id, { state, progress, playable }) {
     else if (bar) bar.value = progress;
   }
   // A page that waits for the player gets it long before the video is ready.
-  const isAwaited = playable && document.querySelector(`[data-refresh][data-video="${id}"] .waiting`);
-  if (isAwaited || endStates.includes(state)) refresh();
+  if ((playable && isAwaited(id)) || endStates.includes(state)) refresh();
 }
+
+const isAwaited = id => document.querySelector(`[data-refresh][data-video="${id}"] .waiting`) !== null;
 
 /** Shows progress, and says each quarter of it. */
 export function tell(bar, progress) {
@@ -48,7 +49,7 @@ export function tell(bar, progress) {
  */
 export function follow(id, onStatus, token = undefined) {
   const query = token ? `?token=${token}` : '';
-  let socket, timer, isOver = false, wait = 500;
+  let socket, timer, isOver = false, wait = 500, quickAsks = 40;
   const ask = async () => {
     if (isOver) return;
     if (!document.hidden) {
@@ -58,8 +59,8 @@ export function follow(id, onStatus, token = undefined) {
         if (status.state === 'PROCESSING') onStatus(status);
       }
     }
-    // A page with many videos asks less often for each.
-    timer = setTimeout(ask, Math.max(1000, watched.size * 250));
+    // The player usually comes within seconds. A page with many videos asks less often for each.
+    timer = setTimeout(ask, isAwaited(id) && quickAsks-- > 0 ? 250 : Math.max(1000, watched.size * 250));
   };
   const connect = () => {
     socket = new WebSocket(`${location.origin.replace('http', 'ws')}/video/${id}/status/stream${query}`);
