@@ -4,7 +4,7 @@ using VideoPlatform.AppHost.Servers;
 namespace VideoPlatform.AppHost;
 
 /// <summary>
-/// The optional server for SRT and WHIP (docs/broadcasting/protocols.md). The ingest decides what it allows, and reads from it.
+/// The optional server for SRT and WHIP (docs/media/protocols.md). The ingest decides what it allows, and reads from it.
 /// </summary>
 internal static class MediaMtxServer
 {

@@ -51,7 +51,7 @@ internal static class ImportRoutes
     public static void MapImports(this IEndpointRouteBuilder routes)
     {
         var imports = routes
-            .Tagged("Imports", "Videos from a URL. docs/using/import-export.md describes them.")
+            .Tagged("Imports", "Videos from a URL. docs/integrating/import-export.md describes them.")
             .MapGroup("/api/v1/imports")
             .RequireAuthorization();
         imports

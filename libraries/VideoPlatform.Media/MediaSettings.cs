@@ -145,7 +145,7 @@ public sealed record MediaSettings
     /// <summary>Time after which a process is killed even if it makes progress.</summary>
     public double TaskTimeoutSeconds { get; init; } = 3600;
 
-    /// <summary>Returns these settings for a version that is streamed. See docs/using/encoding.md.</summary>
+    /// <summary>Returns these settings for a version that is streamed. See docs/media/encoding.md.</summary>
     /// <param name="namesRungs">Whether the operator has chosen the rungs.</param>
     public MediaSettings ForStreaming(bool namesRungs = false) =>
         (Preset == "veryfast" ? this with { Tuning = "bframes=5:rc-lookahead=20", Crf = 23 } : this) with

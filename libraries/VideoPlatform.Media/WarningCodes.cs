@@ -1,6 +1,6 @@
 namespace VideoPlatform.Media;
 
-/// <summary>The codes of a video's warnings. Clients depend on them; docs/using/formats.md explains each.</summary>
+/// <summary>The codes of a video's warnings. Clients depend on them; docs/media/formats.md explains each.</summary>
 internal static class WarningCodes
 {
     public const string Video = "video_left_out";

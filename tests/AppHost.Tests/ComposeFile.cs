@@ -167,7 +167,7 @@ internal sealed partial class ComposeFile(JsonNode manifest)
             # POSTGRES_ACCOUNT='Username=...;Password=...'
             # MESSAGING_CONNECTION='amqps://USER:PASSWORD@HOST/VHOST'
             # STORAGE_CONNECTION='Endpoint=https://...;Region=...;Bucket=...;AccessKey=...;SecretKey=...'
-            # For RTMPS, and for SRT, WHIP and broadcasts from a browser (docs/broadcasting/protocols.md):
+            # For RTMPS, and for SRT, WHIP and broadcasts from a browser (docs/media/protocols.md):
             # RTMPS_PORT=1936
             # MEDIAMTX_HOST=video.example.com
             HTTPS_PORT=443

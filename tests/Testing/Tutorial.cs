@@ -15,7 +15,7 @@ public static partial class Tutorial
 
     public static async Task WalkAsync(Uri gateway, Uri smartClient, Uri ingest)
     {
-        var walk = await File.ReadAllTextAsync(Repository.PathOf("docs/using/tutorial.md"), Ct);
+        var walk = await File.ReadAllTextAsync(Repository.PathOf("docs/integrating/tutorial.md"), Ct);
         var script = string.Concat(Shell().Matches(walk).Select(match => match.Groups["commands"].Value));
         foreach (
             var (written, address) in ((string, Uri)[])

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace VideoPlatform.Cli;
 
-/// <summary>The exit codes of docs/using/cli.md.</summary>
+/// <summary>The exit codes of docs/integrating/cli.md.</summary>
 internal enum ExitStatus
 {
     Done = 0,

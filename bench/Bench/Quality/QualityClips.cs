@@ -3,7 +3,7 @@ namespace Bench.Quality;
 /// <param name="Path">The beginning of the clip's video, cut without encoding.</param>
 internal sealed record QualityClip(string Name, string Path);
 
-/// <summary>Finds real clips: those of three Debian packages, and the user's. docs/using/encoding.md credits them.</summary>
+/// <summary>Finds real clips: those of three Debian packages, and the user's. docs/media/encoding.md credits them.</summary>
 internal static class QualityClips
 {
     /// <summary>Two segments.</summary>

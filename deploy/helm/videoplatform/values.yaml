@@ -11,7 +11,7 @@ images:
 publicUrl: http://localhost:8080
 ingestUrl: rtmp://localhost:1935/live
 
-# RTMPS on port 1936 of the ingest's Service, if tlsSecret names a Secret of type kubernetes.io/tls. See docs/broadcasting/protocols.md.
+# RTMPS on port 1936 of the ingest's Service, if tlsSecret names a Secret of type kubernetes.io/tls. See docs/media/protocols.md.
 rtmps:
   tlsSecret: ""
   url: rtmps://localhost:1936/live

@@ -20,7 +20,7 @@ internal static class DownloadRoutes
     public static void MapDownloads(this IEndpointRouteBuilder routes)
     {
         var video = routes
-            .Tagged("Downloads", "A video as a file. docs/using/import-export.md describes them.")
+            .Tagged("Downloads", "A video as a file. docs/integrating/import-export.md describes them.")
             .MapGroup("/api/v1/videos/{videoId}")
             .IsDataPlane();
         video

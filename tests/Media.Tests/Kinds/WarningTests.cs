@@ -102,7 +102,7 @@ public sealed class WarningTests
     [Fact]
     public async Task The_manual_has_every_code()
     {
-        var manual = await File.ReadAllTextAsync(Repository.PathOf("docs/using/formats.md"), Ct);
+        var manual = await File.ReadAllTextAsync(Repository.PathOf("docs/media/formats.md"), Ct);
         Assert.All(typeof(WarningCodes).GetFields(), code => Assert.Contains($"| `{code.GetValue(null)}` |", manual));
     }
 }

@@ -11,7 +11,7 @@ internal sealed record TrackStart(PictureCoding Picture, SoundCoding Sound, long
 internal sealed record TrackFrame(bool IsPicture, long Decode, long Presentation, bool IsKey, bool IsAgain, byte[] Data) : TrackOutput;
 
 /// <summary>
-/// Applies the rules for the tracks of a broadcast (the table in docs/broadcasting/live.md): there is always a picture and a sound. Missing
+/// Applies the rules for the tracks of a broadcast (the table in docs/media/live.md): there is always a picture and a sound. Missing
 /// media is filled in, changed parameters begin a generation, and a track that stops does not block the other one. Only the broadcaster's
 /// clock counts, so a pause of the network changes nothing.
 /// </summary>
