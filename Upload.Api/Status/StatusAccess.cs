@@ -6,7 +6,7 @@ namespace Upload.Api.Status;
 /// <summary>Lets those follow a video who can watch it, and the client that uploaded it with an upload token.</summary>
 internal sealed class StatusAccess(PlaybackAccess playback, GrantedRoles roles, UploadTokens uploads)
 {
-    /// <summary>For docs/administering/security.md.</summary>
+    /// <summary>For docs/administering/routes.tsv.</summary>
     public static RouteAccess Who { get; } = new("those who may watch the video, and its upload token");
 
     /// <param name="token">From the address, because the EventSource and WebSocket of a browser cannot send headers.</param>

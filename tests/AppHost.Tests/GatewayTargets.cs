@@ -167,7 +167,7 @@ public sealed partial class GatewayTargets(GatewayFixture gateway) : IClassFixtu
     }
 
     /// <summary>
-    /// Checks the last column in docs/administering/security.md: a published route reaches its service, every other one is 404.
+    /// Checks the last column in docs/administering/routes.tsv: a published route reaches its service, every other one is 404.
     /// </summary>
     [Fact]
     public async Task What_the_table_of_routes_publishes_answers_and_nothing_else_does()

@@ -26,7 +26,7 @@ public sealed class OpenApiTests(SharedStore shared) : IClassFixture<SharedStore
     public async Task The_committed_document_is_the_one_that_is_served() =>
         await CheckAsync("docs/openapi/upload-api.json", await _host.Http.GetStringAsync("/api/v1/openapi.json", Ct));
 
-    /// <summary>docs/administering/security.md lists every route that the gateway publishes.</summary>
+    /// <summary>docs/administering/routes.tsv lists every route that the gateway publishes.</summary>
     [Fact]
     public async Task The_gateway_s_document_has_all_that_it_publishes()
     {

@@ -363,7 +363,7 @@ public sealed class UploadTokenTests(SharedStore shared) : TwoReplicaTests(share
         Assert.NotEqual((await owners.JsonAsync()).GetProperty("id").GetGuid(), (await visitors.JsonAsync()).GetProperty("id").GetGuid());
     }
 
-    /// <summary>docs/administering/security.md lists every route and who can use it.</summary>
+    /// <summary>docs/administering/routes.tsv lists every route and who can use it.</summary>
     [Fact]
     public async Task A_token_is_no_credential_on_any_other_route()
     {

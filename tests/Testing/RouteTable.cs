@@ -1,4 +1,3 @@
-using System.Text;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Authorization.Infrastructure;
 using Microsoft.AspNetCore.Http;
@@ -12,38 +11,21 @@ namespace Testing;
 public sealed record RouteRow(string Service, string Method, string Path, string Who, string Published);
 
 /// <summary>
-/// The table in docs/administering/security.md: every route of every service, who may use it, and whether the gateway publishes it. The
+/// The table docs/administering/routes.tsv: every route of every service, who may use it, and whether the gateway publishes it. The
 /// tests of the services and of the gateway compare it to the real routes. With <c>UPDATE_ROUTES=1</c> they update it.
 /// </summary>
 public static class RouteTable
 {
     public const string AnyMethod = "any";
 
-    private const string Heading = "### Routes of ";
-    private const string Columns = "| method | route | who may | through the gateway |\n|---|---|---|---|\n";
+    private const string Columns = "service\tmethod\troute\twho may\tthrough the gateway";
 
     public static bool IsRenewed { get; } = Environment.GetEnvironmentVariable("UPDATE_ROUTES") == "1";
 
-    private static string Document => Repository.PathOf("docs/administering/security.md");
+    private static string Document => Repository.PathOf("docs/administering/routes.tsv");
 
-    public static IReadOnlyList<RouteRow> Read()
-    {
-        List<RouteRow> rows = [];
-        var service = "";
-        foreach (var line in File.ReadLines(Document))
-        {
-            if (line.StartsWith(Heading, StringComparison.Ordinal))
-            {
-                service = line[Heading.Length..];
-            }
-            else if (service.Length > 0 && line.Split(" | ") is [['|', ' ', .. var method], ['`', .. var path], var who, var published])
-            {
-                rows.Add(new(service, method, path[..^1], who, published[..^2]));
-            }
-        }
-
-        return rows;
-    }
+    public static IReadOnlyList<RouteRow> Read() =>
+        [.. File.ReadLines(Document).Skip(1).Select(line => line.Split('\t')).Select(row => new RouteRow(row[0], row[1], row[2], row[3], row[4]))];
 
     /// <summary>Every method and path of the endpoints. The method is <see cref="AnyMethod"/> if an endpoint accepts all.</summary>
     public static IEnumerable<(string Method, string Path, RouteEndpoint Endpoint)> Served(IEnumerable<Endpoint> endpoints) =>
@@ -80,22 +62,13 @@ public static class RouteTable
         Assert.Equal(served, Read().Where(row => row.Service == service));
     }
 
-    public static void Write(IEnumerable<RouteRow> rows)
-    {
-        var text = File.ReadAllText(Document);
-        StringBuilder written = new(text[..text.IndexOf(Heading, StringComparison.Ordinal)]);
-        written.AppendJoin(
-            '\n',
-            rows.GroupBy(row => row.Service, StringComparer.Ordinal)
-                .OrderBy(service => service.Key, StringComparer.Ordinal)
-                .Select(service =>
-                {
-                    var lines = service.Select(row => $"| {row.Method} | `{row.Path}` | {row.Who} | {row.Published} |\n");
-                    return $"{Heading}{service.Key}\n{Columns}{string.Concat(lines)}";
-                })
+    public static void Write(IEnumerable<RouteRow> rows) =>
+        File.WriteAllLines(
+            Document,
+            rows.OrderBy(row => row.Service, StringComparer.Ordinal)
+                .Select(row => string.Join('\t', row.Service, row.Method, row.Path, row.Who, row.Published))
+                .Prepend(Columns)
         );
-        File.WriteAllText(Document, written.ToString());
-    }
 
     private static string WhoMayUse(RouteEndpoint endpoint)
     {

@@ -38,7 +38,7 @@ public static class UploadTokenAccess
         where TBuilder : IEndpointConventionBuilder =>
         routes.RequireAuthorization(_anyUploader).WithMetadata(new TakesUploadTokens(), Access);
 
-    /// <summary>For the table in docs/administering/security.md.</summary>
+    /// <summary>For the table in docs/administering/routes.tsv.</summary>
     internal static RouteAccess Access { get; } = new("an account, or its upload token");
 
     /// <summary>Must run after authentication, and before rate limits.</summary>

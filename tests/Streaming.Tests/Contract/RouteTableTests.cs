@@ -8,7 +8,7 @@ using VideoPlatform.OpenApi;
 namespace Streaming.Tests.Contract;
 
 /// <summary>
-/// Checks docs/administering/security.md and docs/openapi against the streaming and storage services. They are built, not started.
+/// Checks docs/administering/routes.tsv and docs/openapi against the streaming and storage services. They are built, not started.
 /// </summary>
 public sealed class RouteTableTests
 {
