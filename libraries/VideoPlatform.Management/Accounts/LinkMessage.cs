@@ -1,4 +1,3 @@
-using VideoPlatform.Management.Branding;
 using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Management.Accounts;
@@ -6,9 +5,9 @@ namespace VideoPlatform.Management.Accounts;
 /// <summary>Writes the mail for a link. It contains no text from the request, so it is of no use to spammers.</summary>
 internal static class LinkMessage
 {
-    public static (string Subject, string Text) Create(IssuedLink issued, string publicUrl, SiteSettings settings, Language language)
+    public static (string Subject, string Text) Create(IssuedLink issued, Letterhead head)
     {
-        var site = settings.Name ?? new Uri(publicUrl).Host;
+        var (language, site, url, signature) = head;
         var (subject, request) = issued.Link.Kind switch
         {
             LinkKind.Invitation => (
@@ -25,7 +24,7 @@ internal static class LinkMessage
                 language.Say("Open this link to make this the address of your account:")
             ),
         };
-        return (subject, BodyOf(request, issued.UrlAt(publicUrl), issued.Link.ExpiresAt, language) + SignatureOf(settings, language));
+        return (subject, BodyOf(request, issued.UrlAt(url), issued.Link.ExpiresAt, language) + signature);
     }
 
     public static string BodyOf(string request, string url, DateTimeOffset expiresAt, Language language) =>
@@ -37,17 +36,4 @@ internal static class LinkMessage
             {language.Say("It works once, until {0:d MMMM yyyy, HH:mm} UTC.", expiresAt.UtcDateTime)}
             {language.Say("If you did not expect this mail, you can ignore it.")}
             """;
-
-    public static string SignatureOf(SiteSettings site, Language language)
-    {
-        (string? Text, string? Value)[] lines =
-        [
-            (site.Name, site.Name),
-            (language.Say("Imprint: {0}", site.ImprintUrl), site.ImprintUrl),
-            (language.Say("Privacy: {0}", site.PrivacyUrl), site.PrivacyUrl),
-            (language.Say("Terms: {0}", site.TermsUrl), site.TermsUrl),
-        ];
-        var text = string.Concat(lines.Where(line => line.Value is not null).Select(line => $"\n{line.Text}"));
-        return text.Length > 0 ? $"\n\n-- {text}" : "";
-    }
 }

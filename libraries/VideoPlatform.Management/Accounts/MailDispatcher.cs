@@ -1,16 +1,13 @@
-using VideoPlatform.Management.Branding;
 using VideoPlatform.Management.Languages;
 using VideoPlatform.Management.Mail;
-using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Management.Accounts;
 
 /// <summary>Sends the outbox's mails. Retries each until its link expires, unless the server refuses the recipient permanently.</summary>
 public sealed class MailDispatcher(
     MailOutbox outbox,
-    IOptions<AccountOptions> accounts,
     MailSender sender,
-    SiteStore site,
+    Letterheads letterheads,
     LanguageStore languages,
     PollPace pace,
     TimeProvider time,
@@ -23,8 +20,7 @@ public sealed class MailDispatcher(
 
     protected override async Task<AttemptOutcome> AttemptAsync(IssuedLink item, long claimedAt, CancellationToken ct)
     {
-        var language = SiteLanguages.Find(await languages.FindForMailAsync(item.Id, ct)) ?? SiteLanguages.English;
-        var message = LinkMessage.Create(item, accounts.Value.PublicUrl, await site.GetAsync(ct), language);
+        var message = LinkMessage.Create(item, await letterheads.ForAsync(await languages.FindForMailAsync(item.Id, ct), ct));
         return await SendAsync(item.Link.Email, message, item.Token, ct);
     }
 
@@ -48,6 +44,11 @@ internal static class MailServices
                     || accounts.Value is not { HasDomains: true, PasswordLogin: true, Registration: null or RegistrationMode.Open },
                 "Open registration with Accounts:EmailDomains needs Mail:Host, to verify addresses."
             );
-        return services.AddSingleton<MailOutbox>().AddSingleton<MailTokens>().AddSingleton<MailSender>().AddHostedService<MailDispatcher>();
+        return services
+            .AddSingleton<MailOutbox>()
+            .AddSingleton<MailTokens>()
+            .AddSingleton<MailSender>()
+            .AddSingleton<Letterheads>()
+            .AddHostedService<MailDispatcher>();
     }
 }

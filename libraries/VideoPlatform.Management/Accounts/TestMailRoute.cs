@@ -46,7 +46,7 @@ internal static class TestMailRoute
         var language = SiteLanguages.AcceptedBy(http) ?? SiteLanguages.English;
         var text =
             language.Say("An admin has tested that {0} can send mail.", accounts.Value.PublicUrl)
-            + LinkMessage.SignatureOf(await site.GetAsync(ct), language);
+            + Letterheads.SignatureOf(await site.GetAsync(ct), language);
         var error = mail.Value.IsEnabled
             ? (await sender.SendAsync(to, (language.Say("Test mail"), text), _within, ct))?.Reason
             : "No mail server is configured. Set Mail:Host.";

@@ -1,8 +1,6 @@
 using Lifecycle.Store.Limiting;
 using VideoPlatform.Management.Accounts;
-using VideoPlatform.Management.Branding;
 using VideoPlatform.Management.Mail;
-using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Management.Lti;
 
@@ -10,9 +8,8 @@ namespace VideoPlatform.Management.Lti;
 public sealed class LtiApprovalMailer(
     LtiApprovalOutbox outbox,
     MailSender sender,
-    SiteStore site,
+    Letterheads letterheads,
     RateBuckets buckets,
-    IOptions<AccountOptions> accounts,
     PollPace pace,
     TimeProvider time,
     ILogger<LtiApprovalMailer> logger
@@ -38,7 +35,7 @@ public sealed class LtiApprovalMailer(
             return new(AttemptEnd.Retry);
         }
 
-        var message = Write(await site.GetAsync(ct), SiteLanguages.Find(item.Language) ?? SiteLanguages.English);
+        var message = Write(await letterheads.ForAsync(item.Language, ct));
         var outcome = await SendAsync(item.Email, message, token: null, ct);
         await (outcome.End == AttemptEnd.Retry ? buckets.ReturnAsync(key, _perOwner, ct) : Task.CompletedTask);
         return outcome;
@@ -50,13 +47,10 @@ public sealed class LtiApprovalMailer(
             : outbox.FinishAsync(mail, ct);
 
     /// <summary>Names no course, because any instructor can choose that text.</summary>
-    private (string Subject, string Text) Write(SiteSettings settings, Language language)
+    private static (string Subject, string Text) Write(Letterhead head)
     {
-        var url = accounts.Value.PublicUrl.TrimEnd('/');
+        var (language, site, url, signature) = head;
         var request = language.Say("A course links to your videos. Its learners cannot watch them until you allow it here:");
-        return (
-            language.Say("A course is waiting for your approval at {0}", settings.Name ?? new Uri(url).Host),
-            $"{request}\n\n{url}/account/courses{LinkMessage.SignatureOf(settings, language)}"
-        );
+        return (language.Say("A course is waiting for your approval at {0}", site), $"{request}\n\n{url}/account/courses{signature}");
     }
 }

@@ -1,10 +1,8 @@
 using Lifecycle.Contracts.Addresses;
 using Lifecycle.Store.Limiting;
 using VideoPlatform.Management.Accounts;
-using VideoPlatform.Management.Branding;
 using VideoPlatform.Management.Languages;
 using VideoPlatform.Management.Mail;
-using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Management.Offers;
 
@@ -13,11 +11,10 @@ internal sealed class OfferMailer(
     OfferOutbox outbox,
     OfferLinks links,
     MailSender sender,
-    SiteStore site,
+    Letterheads letterheads,
     LanguageStore languages,
     RateBuckets buckets,
     Credentials credentials,
-    IOptions<AccountOptions> accounts,
     PollPace pace,
     TimeProvider time,
     ILogger<OfferMailer> logger
@@ -68,20 +65,14 @@ internal sealed class OfferMailer(
 
     private static RateLimit Daily(string name, int mails) => new(name, (double)mails / TimeSpan.SecondsPerDay, mails);
 
+    /// <summary>Names a group, because only admins choose that name. A title would be of use to spammers.</summary>
     private async Task<AttemptOutcome> SendAsync(Offer offer, string token, CancellationToken ct)
     {
-        var language = SiteLanguages.Find(await languages.FindForMailAsync(offer.Id, ct)) ?? SiteLanguages.English;
-        return await SendAsync(offer.Email, Write(offer, token, await site.GetAsync(ct), language), token, ct);
-    }
-
-    /// <summary>Names a group, because only admins choose that name. A title would be of use to spammers.</summary>
-    private (string Subject, string Text) Write(Offer offer, string token, SiteSettings settings, Language language)
-    {
-        var name = settings.Name ?? new Uri(accounts.Value.PublicUrl).Host;
+        var (language, site, _, signature) = await letterheads.ForAsync(await languages.FindForMailAsync(offer.Id, ct), ct);
         var request = offer.Target.IsGroup
             ? language.Say("Open this link to join the group {0}:", offer.Title)
             : language.Say("Open this link to see what was shared with you:");
         var text = LinkMessage.BodyOf(request, links.UrlOf(token), offer.ExpiresAt, language);
-        return (language.Say("Your invitation to {0}", name), text + LinkMessage.SignatureOf(settings, language));
+        return await SendAsync(offer.Email, (language.Say("Your invitation to {0}", site), text + signature), token, ct);
     }
 }

@@ -1,7 +1,5 @@
 using VideoPlatform.Management.Accounts;
-using VideoPlatform.Management.Branding;
 using VideoPlatform.Management.Mail;
-using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Management.Recordings;
 
@@ -12,8 +10,7 @@ public sealed record ClaimedRecording(Guid Id, Guid VideoId, string Email, strin
 public sealed class RecordingMailer(
     LifecycleDatabase database,
     MailSender sender,
-    SiteStore site,
-    IOptions<AccountOptions> accounts,
+    Letterheads letterheads,
     PollPace pace,
     TimeProvider time,
     ILogger<RecordingMailer> logger
@@ -46,12 +43,11 @@ public sealed class RecordingMailer(
     /// <summary>Names no title: an account whose address is unconfirmed could have any text mailed there.</summary>
     protected override async Task<AttemptOutcome> AttemptAsync(ClaimedRecording item, long claimedAt, CancellationToken ct)
     {
-        var (settings, language) = (await site.GetAsync(ct), SiteLanguages.Find(item.Language) ?? SiteLanguages.English);
-        var url = accounts.Value.PublicUrl.TrimEnd('/');
-        var subject = language.Say("Your recording at {0} was interrupted", settings.Name ?? new Uri(url).Host);
+        var (language, site, url, signature) = await letterheads.ForAsync(item.Language, ct);
+        var subject = language.Say("Your recording at {0} was interrupted", site);
         var kept = language.Say("Your recording was interrupted. The part that had reached the server is saved:");
         var rest = language.Say("The browser that made it may have more. Sign in there, and open the page for recording.");
-        var text = $"{kept}\n\n{url}/videos/{item.VideoId}\n\n{rest}{LinkMessage.SignatureOf(settings, language)}";
+        var text = $"{kept}\n\n{url}/videos/{item.VideoId}\n\n{rest}{signature}";
         return await SendAsync(item.Email, (subject, text), token: null, ct);
     }
 

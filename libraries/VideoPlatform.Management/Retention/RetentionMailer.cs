@@ -1,7 +1,5 @@
 using VideoPlatform.Management.Accounts;
-using VideoPlatform.Management.Branding;
 using VideoPlatform.Management.Mail;
-using VideoPlatform.ServiceDefaults.Languages;
 using static VideoPlatform.Management.Retention.RetentionSql;
 
 namespace VideoPlatform.Management.Retention;
@@ -13,8 +11,7 @@ public sealed record ClaimedWarning(Guid Id, string Action, Guid? OwnerId, bool 
 public sealed class RetentionMailer(
     LifecycleDatabase database,
     MailSender sender,
-    SiteStore site,
-    IOptions<AccountOptions> accounts,
+    Letterheads letterheads,
     PollPace pace,
     TimeProvider time,
     ILogger<RetentionMailer> logger
@@ -78,11 +75,10 @@ public sealed class RetentionMailer(
                 (Email: row.GetString(0), Language: row.GetNullable<string>(1), Count: row.GetInt64(2), Day: row.GetNullable<DateOnly>(3)),
             ct
         );
-        var settings = await site.GetAsync(ct);
         List<AttemptOutcome> outcomes = [];
         foreach (var (email, language, count, day) in mails)
         {
-            var message = Write(settings, SiteLanguages.Find(language) ?? SiteLanguages.English, count, day);
+            var message = Write(await letterheads.ForAsync(language, ct), count, day);
             outcomes.Add(count == 0 ? new(AttemptEnd.Done) : await SendAsync(email, message, token: null, ct));
         }
 
@@ -105,17 +101,14 @@ public sealed class RetentionMailer(
         );
     }
 
-    private (string Subject, string Text) Write(SiteSettings settings, Language language, long count, DateOnly day)
+    private static (string Subject, string Text) Write(Letterhead head, long count, DateOnly day)
     {
-        var url = accounts.Value.PublicUrl.TrimEnd('/');
+        var (language, site, url, signature) = head;
         var unused = language.Say("{0} video has not been used for a long time.|{0} videos have not been used for a long time.", count);
         var plan = language.Say(
             "From {0:d MMM yyyy}, the site's rules archive or delete such videos. See which, and keep what you need:",
             day
         );
-        return (
-            language.Say("Unused videos at {0}", settings.Name ?? new Uri(url).Host),
-            $"{unused} {plan}\n\n{url}/unused{LinkMessage.SignatureOf(settings, language)}"
-        );
+        return (language.Say("Unused videos at {0}", site), $"{unused} {plan}\n\n{url}/unused{signature}");
     }
 }

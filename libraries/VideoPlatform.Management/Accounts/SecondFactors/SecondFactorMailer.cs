@@ -1,6 +1,4 @@
-using VideoPlatform.Management.Branding;
 using VideoPlatform.Management.Mail;
-using VideoPlatform.ServiceDefaults.Languages;
 
 namespace VideoPlatform.Management.Accounts.SecondFactors;
 
@@ -10,8 +8,7 @@ internal sealed record ClaimedChange(Guid Id, string Email, string Change, strin
 internal sealed class SecondFactorMailer(
     LifecycleDatabase database,
     MailSender sender,
-    SiteStore site,
-    IOptions<AccountOptions> accounts,
+    Letterheads letterheads,
     PollPace pace,
     TimeProvider time,
     ILogger<SecondFactorMailer> logger
@@ -37,7 +34,7 @@ internal sealed class SecondFactorMailer(
 
     protected override async Task<AttemptOutcome> AttemptAsync(ClaimedChange item, long claimedAt, CancellationToken ct)
     {
-        var (settings, language) = (await site.GetAsync(ct), SiteLanguages.Find(item.Language) ?? SiteLanguages.English);
+        var (language, site, url, signature) = await letterheads.ForAsync(item.Language, ct);
         var what = item.Change switch
         {
             SecondFactorStore.SetUp => language.Say("An authenticator app was set up for your account."),
@@ -46,10 +43,9 @@ internal sealed class SecondFactorMailer(
             SecondFactorStore.NewCodes => language.Say("Your account has new recovery codes. The earlier ones no longer work."),
             _ => language.Say("One of your account's recovery codes was used."),
         };
-        var url = accounts.Value.PublicUrl.TrimEnd('/');
-        var subject = language.Say("Your second factor at {0}", settings.Name ?? new Uri(url).Host);
+        var subject = language.Say("Your second factor at {0}", site);
         var advice = language.Say("If you did not expect this, change your password and tell an admin.");
-        var text = $"{what}\n\n{advice}\n{url}/account{LinkMessage.SignatureOf(settings, language)}";
+        var text = $"{what}\n\n{advice}\n{url}/account{signature}";
         return await SendAsync(item.Email, (subject, text), token: null, ct);
     }
 
