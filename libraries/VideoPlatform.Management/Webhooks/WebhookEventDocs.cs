@@ -57,7 +57,7 @@ public static class WebhookEventDocs
         Of<VideoEventData>(WebhookEvents.VideoDeleted, "A video was deleted", $$"""{{{Video}},"status":"deleted"}"""),
         Of<VideoEventData>(
             WebhookEvents.VideoUpdated,
-            "A video's title, description, tags, language, metadata or visibility was changed",
+            "A video's details, visibility, tracks, poster or version was changed",
             $$"""{{{Video}},"status":"ready"}"""
         ),
         Of<VideoEventData>(WebhookEvents.VideoRestored, "The deletion of a video was undone", $$"""{{{Video}},"status":"ready"}"""),

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Backup.Tests.Stores;
 
-/// <summary>Makes an <see cref="S3Proxy"/> refuse what a provider refuses. docs/administering/stores.md has the sources.</summary>
+/// <summary>Makes an <see cref="S3Proxy"/> refuse what a provider refuses. docs/tested.md has the sources.</summary>
 /// <param name="provider">R2, B2, GCS, or MD5 for stores that require Content-MD5 with DeleteObjects.</param>
 internal sealed class ProviderLimits(string provider, Uri store)
 {
