@@ -25,7 +25,12 @@ public static class RouteTable
     private static string Document => Repository.PathOf("docs/administering/routes.tsv");
 
     public static IReadOnlyList<RouteRow> Read() =>
-        [.. File.ReadLines(Document).Skip(1).Select(line => line.Split('\t')).Select(row => new RouteRow(row[0], row[1], row[2], row[3], row[4]))];
+        [
+            .. File.ReadLines(Document)
+                .Skip(1)
+                .Select(line => line.Split('\t'))
+                .Select(row => new RouteRow(row[0], row[1], row[2], row[3], row[4])),
+        ];
 
     /// <summary>Every method and path of the endpoints. The method is <see cref="AnyMethod"/> if an endpoint accepts all.</summary>
     public static IEnumerable<(string Method, string Path, RouteEndpoint Endpoint)> Served(IEnumerable<Endpoint> endpoints) =>

@@ -112,6 +112,7 @@ export class Panel {
       this.#preview.picture.draw();
       const peak = this.#preview.sound?.peak() ?? 0;
       this.#warnings.hear(peak);
+      void this.#preview.sound?.keepUp(peak);
       const meter = this.#part<HTMLMeterElement>('level');
       meter.value = Math.max(peak > 0 ? 1 + Math.log10(peak) / 3 : 0, meter.value - 0.05); // 60 dB, falling slowly
     }

@@ -1,10 +1,14 @@
 // Mixes the microphone and a shared tab's audio into one track, which goes on when a device is unplugged or replaced.
+import { Lag } from './lag.ts';
+
 export class Sound {
   readonly #context = new AudioContext();
   readonly #mix = new GainNode(this.#context);
   readonly #meter = new AnalyserNode(this.#context, { fftSize: 4096 });
   readonly #samples = new Float32Array(this.#meter.fftSize);
   readonly #sources = new Map<MediaStreamTrack, AudioNode>();
+  /** Unset while the mix catches up. */
+  #lag?: Lag = new Lag();
 
   constructor() {
     const silence = new ConstantSourceNode(this.#context, { offset: 0 }); // a mix without any input would send no samples
@@ -52,6 +56,17 @@ export class Sound {
     return peak;
   }
 
+  /** Keeps the audio in step with the picture. Call it for every frame. */
+  async keepUp(peak: number): Promise<void> {
+    if (!this.isRunning || !this.#lag?.isDue(this.#context.currentTime, peak)) return;
+    this.#lag = undefined;
+    const tracks = [...this.#sources.keys()];
+    this.listen([]); // Chromium's late samples are in the sources
+    this.listen(tracks);
+    await Promise.allSettled(tracks.map(restartDevice));
+    this.#lag = new Lag();
+  }
+
   /** Plays a short tone on the speakers, and not into the mix. */
   chime(): void {
     const [tone, volume] = [new OscillatorNode(this.#context, { frequency: 660 }), new GainNode(this.#context, { gain: 0.2 })];
@@ -60,4 +75,13 @@ export class Sound {
     tone.start();
     tone.stop(this.#context.currentTime + 0.5);
   }
+}
+
+/** Firefox's late samples are in the device's stream, which it replaces when the channels change. Opening it again could need a prompt. */
+async function restartDevice(track: MediaStreamTrack): Promise<void> {
+  if (track.getSettings().channelCount !== 2) return;
+  const constraints = track.getConstraints();
+  await track.applyConstraints({ ...constraints, channelCount: 1 });
+  await new Promise(resolve => setTimeout(resolve, 100));
+  await track.applyConstraints({ ...constraints, channelCount: 2 });
 }

@@ -93,11 +93,11 @@ internal sealed class Lesson
     }
 
     /// <summary>Checks every three beeps in a row. A single one also has the jitter of the classroom's own player.</summary>
-    public void AssertSync()
+    public void AssertSync(int fromBeep = 0)
     {
         var offsets = Offsets;
         Assert.True(offsets.Count >= Seconds * 0.98 - 2, $"Beeps are missing. {this}");
-        Assert.True(MediansOfThree(offsets).All(offset => Math.Abs(offset) <= 0.08), $"The audio is out of step. {this}");
+        Assert.True(MediansOfThree(offsets[fromBeep..]).All(offset => Math.Abs(offset) <= 0.08), $"The audio is out of step. {this}");
     }
 
     public override string ToString()
@@ -107,7 +107,10 @@ internal sealed class Lesson
         return $"{Seconds:F2} s, {_frames.Count} frames, longest {Steps.Select(step => step.Passed).DefaultIfEmpty().Max():F2} s, "
             + $"jumps [{string.Join(' ', Jumps.Select(jump => $"{jump:F2}"))}], {offsets.Count} beeps, audio late by "
             + $"{1000 * medians.Min():F0} to {1000 * medians.Max():F0} ms (single beeps {1000 * offsets.DefaultIfEmpty().Min():F0} to "
-            + $"{1000 * offsets.DefaultIfEmpty().Max():F0}, at the end {1000 * medians[^1]:F0})";
+            + $"{1000 * offsets.DefaultIfEmpty().Max():F0}, at the end {1000 * medians[^1]:F0}); beeps beyond 80 ms: "
+            + string.Join(", ", offsets.Index().Where(IsOff).Take(40).Select(each => $"#{each.Index} {1000 * each.Item:F0}"));
+
+        static bool IsOff((int Index, double Item) offset) => Math.Abs(offset.Item) > 0.08;
     }
 
     private static double Median(List<double> values) => values.Order().ElementAt(values.Count / 2);

@@ -185,6 +185,35 @@ public sealed class RecorderPageTests(Platform platform)
     }
 
     [Fact]
+    public async Task A_backlog_that_cannot_be_read_for_a_while_is_still_sent()
+    {
+        const string FailReads = """
+            () => {
+              const read = IDBObjectStore.prototype.getAll;
+              window.failures = 3;
+              IDBObjectStore.prototype.getAll = function (...query) {
+                if (this.name === 'slices' && failures-- > 0) throw new DOMException('', 'UnknownError');
+                return read.apply(this, query);
+              };
+            }
+            """;
+        using var account = await Account.NewAsync(platform);
+        await using var visitor = await OpenAsync(account);
+        var page = visitor.Page;
+        await page.GotoAsync("/record");
+        await StartAsync(visitor);
+        await RecordedAsync(page, "0:02");
+        await page.EvaluateAsync(FailReads);
+        await page.WaitForFunctionAsync("() => failures < 0");
+        var seconds = await SecondsAsync(page);
+        await visitor.PressAsync("Stop");
+
+        await page.WaitForURLAsync("**/record?video=*");
+        Assert.DoesNotContain("ended=", page.Url, StringComparison.Ordinal);
+        Assert.InRange(await DurationAsync(account, VideoOf(page)), seconds - 0.5, seconds + 2);
+    }
+
+    [Fact]
     public async Task What_cannot_be_sent_goes_to_the_disk_and_not_into_memory()
     {
         using var account = await Account.NewAsync(platform);

@@ -47,6 +47,25 @@ public sealed class RecordingTests(Platform platform) : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(Teacher.Engines), MemberType = typeof(Teacher))]
+    public async Task The_audio_catches_up_after_the_computer_has_stalled_also_in_a_hidden_tab(Engine engine)
+    {
+        await using Teacher teacher = new(platform, _classroom, engine);
+        await teacher.RecordAsync(_owner);
+        await Teacher.TalkAsync(2);
+        await teacher.StallAsync();
+        teacher.HideTab();
+        await Teacher.TalkAsync(2);
+        await teacher.StallAsync();
+        var stalledUntil = teacher.Seconds;
+        await Teacher.TalkAsync(11);
+        await teacher.ShowTabAsync();
+
+        // Firefox's own times need about four seconds to settle.
+        (await Lesson.WatchAsync(platform, _owner, await teacher.StopAsync())).AssertSync(fromBeep: (int)stalledUntil + 6);
+    }
+
+    [Theory]
+    [MemberData(nameof(Teacher.Engines), MemberType = typeof(Teacher))]
     public async Task The_screen_and_the_camera_in_its_corner_go_on_in_a_hidden_tab(Engine engine)
     {
         await using Teacher teacher = new(platform, _classroom, engine) { NeedsCamera = true };

@@ -44,7 +44,7 @@ internal sealed class Teacher(Platform platform, Classroom classroom, Engine eng
     public long StoredBytes => Convert.ToInt64(Browser.ExecuteAsyncScript(CountStoredBytes), CultureInfo.InvariantCulture);
 
     /// <summary>The private memory of all the browser's processes.</summary>
-    public long MemoryBytes => MemoryOf($"{_driver!.Pid}");
+    public long MemoryBytes => ProcessesOf(_driver!.Pid).Sum(MemoryOf);
 
     public async Task StartAsync()
     {
@@ -101,6 +101,19 @@ internal sealed class Teacher(Platform platform, Classroom classroom, Engine eng
         Press("resume");
         _recorded.Start();
         return Stopwatch.GetElapsedTime(pausedAt).TotalSeconds;
+    }
+
+    /// <summary>Freezes the browser a few times, as a busy computer does.</summary>
+    public async Task StallAsync()
+    {
+        var processes = ProcessesOf(_driver!.Pid);
+        for (var stall = 0; stall < 3; stall++)
+        {
+            await Signals.SendAsync("STOP", processes);
+            await TalkAsync(0.15);
+            await Signals.SendAsync("CONT", processes);
+            await TalkAsync(0.3);
+        }
     }
 
     public void HideTab()
@@ -162,23 +175,32 @@ internal sealed class Teacher(Platform platform, Classroom classroom, Engine eng
         _profile.Delete(recursive: true);
     }
 
-    private static long MemoryOf(string pid)
+    private static long MemoryOf(int pid)
     {
         try
         {
             var own = File.ReadLines($"/proc/{pid}/status").FirstOrDefault(line => line.StartsWith("RssAnon:", StringComparison.Ordinal));
-            var children = Directory
-                .GetDirectories($"/proc/{pid}/task")
-                .SelectMany(thread => File.ReadAllText($"{thread}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries));
-            return 1024 * long.Parse(own?["RssAnon:".Length..^"kB".Length] ?? "0", CultureInfo.InvariantCulture) + children.Sum(MemoryOf);
+            return 1024 * long.Parse(own?["RssAnon:".Length..^"kB".Length] ?? "0", CultureInfo.InvariantCulture);
         }
         catch (IOException) when (!Directory.Exists($"/proc/{pid}"))
         {
             return 0;
         }
+    }
+
+    /// <summary>Returns a process and its descendants.</summary>
+    private static List<int> ProcessesOf(int pid)
+    {
+        try
+        {
+            var children = Directory
+                .GetDirectories($"/proc/{pid}/task")
+                .SelectMany(thread => File.ReadAllText($"{thread}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries));
+            return [pid, .. children.SelectMany(child => ProcessesOf(int.Parse(child, CultureInfo.InvariantCulture)))];
+        }
         catch (IOException)
         {
-            return MemoryOf(pid); // a thread has ended meanwhile
+            return Directory.Exists($"/proc/{pid}") ? ProcessesOf(pid) : []; // a thread has ended meanwhile, or the process
         }
     }
 
