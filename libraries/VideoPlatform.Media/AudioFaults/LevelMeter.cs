@@ -22,7 +22,10 @@ internal static class LevelMeter
         + $"pan=stereo|{(track.Channels == 1 ? "c0=c0|c1=0*c0" : "c0=0.5*c0+0.5*c1|c1=0.5*c0-0.5*c1")},"
         + $"asetnsamples={(int)(track.SampleRate * WindowSeconds)}:p=0,"
         + "astats=metadata=1:reset=1:measure_overall=none:measure_perchannel=RMS_level,"
-        + $"ametadata=print:file={FileName(track)},anullsink";
+        + $"ametadata=print:file={FileName(track)}[{FileName(track)}]";
+
+    /// <summary>Returns the output that takes the branch. With a sink in its place, ffmpeg 7.1 crashes at the end of the audio.</summary>
+    public static string[] Output(AudioTrackPlan track) => ["-map", $"[{FileName(track)}]", "-f", "null", "-"];
 
     public static async Task<TrackLevels> ReadAsync(AudioTrackPlan track, string workDir, CancellationToken ct)
     {

@@ -122,6 +122,7 @@ internal static class AudioArguments
             .. EncoderProfile.Audio(plan.Settings.AudioCodec, track.Kbps),
             .. IsSegmented(plan) ? [.. FragmentedMuxer, .. _writtenImmediately] : (string[])[.. FfmpegArguments.OnlyMedia, "-f", "webm"],
             OutputName(plan, track),
+            .. plan.Settings.MeasuresAudio ? LevelMeter.Output(track) : [],
         ];
 
     public static IEnumerable<string> FragmentedMuxer =>
