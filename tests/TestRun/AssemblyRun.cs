@@ -53,13 +53,13 @@ internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesS
     /// <summary>The folder of an ffmpeg to use instead of the one on PATH.</summary>
     public string? Ffmpeg { get; init; }
 
-    /// <summary>Selects only the sample that shows whether another version of ffmpeg works.</summary>
-    public bool IsSample { get; init; }
+    /// <summary>The version of that ffmpeg, if only a sample of the tests runs with it.</summary>
+    public string? SampleOf { get; init; }
 
     public string Title =>
         InBackground ? "Background"
         : IsAlone ? "Alone"
-        : IsSample ? Name.Replace("Tests", "OldFfmpeg")
+        : SampleOf is not null ? Name.Replace("Tests", $"Ffmpeg{SampleOf}")
         : Name;
 }
 
@@ -106,7 +106,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
             {
                 _ when assembly.InBackground => ["-trait", "Category=Background"],
                 _ when assembly.IsAlone => ["-trait", "Category=Alone"],
-                _ when assembly.IsSample => ["-trait", "Ffmpeg=Sample"],
+                _ when assembly.SampleOf is not null => ["-trait", "Ffmpeg=Sample"],
                 Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
                 Lane.Browser => ["-trait", "Category=Browser", "-trait", "Category=BrowserSmoke"],
                 Lane.Soak or Lane.Stores or Lane.Cluster or Lane.Faults => ["-trait", $"Category={lane}"],

@@ -13,7 +13,7 @@ const string Help = """
 
       NAME       runs the tests whose class or method contains it: ./test Uploads TusLock.
                  Includes long ones. Those of --browser and --soak also need their option
-      --thorough runs what CI runs: the whole platform, the slower tests, the commands in the documents, a sample with ffmpeg 5.1,
+      --thorough runs what CI runs: the whole platform, the slower tests, the commands in the documents, samples with ffmpeg 5.1 and 7.1,
                  and playback in Chromium, Firefox and WebKit
       --full     runs the long tests too; one to two hours
       --browser  runs only the web client and other players, in these browsers
@@ -123,13 +123,16 @@ if (ffmpeg is not null)
 }
 else if (lane == Lane.Thorough && names.Count == 0)
 {
-    if (FfmpegOf("5.1") is { } oldest)
+    foreach (var version in (string[])["5.1", "7.1"]) // the oldest, and that of the images
     {
-        assemblies = [.. assemblies, .. encoding.Select(assembly => assembly with { Ffmpeg = oldest, IsSample = true })];
-    }
-    else
-    {
-        Console.WriteLine("Only the distribution's ffmpeg is tested. The sample with ffmpeg 5.1 needs micromamba.");
+        if (FfmpegOf(version) is { } other)
+        {
+            assemblies = [.. assemblies, .. encoding.Select(assembly => assembly with { Ffmpeg = other, SampleOf = version })];
+        }
+        else
+        {
+            Console.WriteLine($"Only the distribution's ffmpeg is tested. The sample with ffmpeg {version} needs micromamba.");
+        }
     }
 }
 

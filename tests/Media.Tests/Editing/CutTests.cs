@@ -13,7 +13,7 @@ public sealed class CutTests
     private const int Frame = 1024;
 
     [Theory]
-    [InlineData(0, null, "3.37-4.9,11.95-14.01")]
+    [InlineData(0, null, "3.37-4.9,11.95-14.01", Traits = ["Ffmpeg", "Sample"])]
     [InlineData(1.3, 18.2, "6-12,13.1-13.4,13.7-14")]
     [InlineData(0, 20.0, "0-2.5,5.999-6.501,17-20", Traits = ["Category", "Long"])]
     [InlineData(0, null, "2.085-3,6.001-7.999,12.002-19.7", Traits = ["Category", "Long"])]
