@@ -1,6 +1,8 @@
 using System.Net;
 using System.Net.Http.Headers;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Http.Resilience;
+using Polly;
 using VideoPlatform.ServiceDefaults;
 
 namespace VideoPlatform.Web.Api;
@@ -21,7 +23,7 @@ internal sealed class PlatformApi(HttpClient http, IHttpContextAccessor accessor
     public const string SharedPath = "/api/v1/public/shared",
         ShareHeader = "X-Share-Link";
 
-    /// <summary>Without retries, because a visitor is waiting.</summary>
+    /// <summary>Does not wait for an outage to end, because a visitor is waiting.</summary>
     public VideoPlatformClient Client { get; } = PlatformClients.Over(http, request => Address(request, accessor.HttpContext));
 
     private CancellationToken Aborted => accessor.HttpContext?.RequestAborted ?? CancellationToken.None;
@@ -179,7 +181,27 @@ internal static class PlatformApiServices
         services.AddHttpContextAccessor().TryAddSingleton(TimeProvider.System);
         services
             .AddHttpClient<PlatformApi>(http => http.Timeout = TimeSpan.FromSeconds(30))
-            .ConfigurePrimaryHttpMessageHandler(() => new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false });
+            .ConfigurePrimaryHttpMessageHandler(() => new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false })
+            .AddResilienceHandler("rate", pipeline => pipeline.AddRetry(WaitForRate()));
         return services;
     }
+
+    /// <summary>
+    /// A page makes several requests, so a quick visitor with a few tabs can use up the account's burst. A write then waits, as reads
+    /// do in every service. A refused request has had no effect, but a streamed body cannot be sent again.
+    /// </summary>
+    private static HttpRetryStrategyOptions WaitForRate() =>
+        new()
+        {
+            MaxRetryAttempts = 2,
+            ShouldHandle = attempt =>
+                ValueTask.FromResult(
+                    attempt.Outcome.Result
+                        is {
+                            StatusCode: HttpStatusCode.TooManyRequests,
+                            Headers.RetryAfter.Delta.TotalSeconds: <= 1,
+                            RequestMessage: { Method.Method: not ("GET" or "HEAD"), Content: null or JsonContent or ByteArrayContent }
+                        }
+                ),
+        };
 }

@@ -92,6 +92,19 @@ public sealed class FormTests(Site site) : IClassFixture<Site>
         Assert.Equal(hasEnded, SessionCookieOf(answer)?.StartsWith("videoplatform-session=;", StringComparison.Ordinal) == true);
     }
 
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(3, false)]
+    public async Task A_form_waits_briefly_for_the_rate_limit(int refusals, bool succeeds)
+    {
+        site.Answer("/api/v1/auth/logins", 200, "{}");
+        site.RateRefusals["/api/v1/auth/logins"] = refusals;
+
+        using var answer = await PostAsync("sign-out", "all=1");
+
+        Assert.Equal(succeeds, answer.IsSuccessStatusCode);
+    }
+
     [Fact]
     public async Task A_deleted_video_leads_to_the_library_where_it_can_be_restored()
     {

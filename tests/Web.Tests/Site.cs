@@ -37,6 +37,9 @@ public sealed partial class Site : IAsyncLifetime
     /// <summary>These requests are only counted, because it depends on the time which page makes them.</summary>
     public int SiteReads { get; private set; }
 
+    /// <summary>For each path, how many of its next requests exceed the rate limit for a second.</summary>
+    public ConcurrentDictionary<string, int> RateRefusals { get; } = new(StringComparer.Ordinal);
+
     public async ValueTask InitializeAsync()
     {
         await _api.StartAsync(Ct);
@@ -125,6 +128,12 @@ public sealed partial class Site : IAsyncLifetime
         }
 
         var (status, json) = _answers.GetValueOrDefault(path, (404, """{"title":"There is no such resource.","status":404}"""));
+        if (RateRefusals.GetValueOrDefault(path) > 0)
+        {
+            RateRefusals[path]--;
+            (status, json, context.Response.Headers.RetryAfter) = (429, """{"title":"Too many requests."}""", "1");
+        }
+
         context.Response.StatusCode = status;
         context.Response.ContentType = "application/json";
         await context.Response.WriteAsync(json, context.RequestAborted);
