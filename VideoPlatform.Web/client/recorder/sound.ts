@@ -60,10 +60,10 @@ export class Sound {
   async keepUp(peak: number): Promise<void> {
     if (!this.isRunning || !this.#lag?.isDue(this.#context.currentTime, peak)) return;
     this.#lag = undefined;
+    await Promise.allSettled([...this.#sources.keys()].map(restartDevice));
     const tracks = [...this.#sources.keys()];
     this.listen([]); // Chromium's late samples are in the sources
     this.listen(tracks);
-    await Promise.allSettled(tracks.map(restartDevice));
     this.#lag = new Lag();
   }
 
@@ -82,6 +82,6 @@ async function restartDevice(track: MediaStreamTrack): Promise<void> {
   if (track.getSettings().channelCount !== 2) return;
   const constraints = track.getConstraints();
   await track.applyConstraints({ ...constraints, channelCount: 1 });
-  await new Promise(resolve => setTimeout(resolve, 100));
+  if (track.getSettings().channelCount === 1) await new Promise(resolve => setTimeout(resolve, 100)); // or both changes cancel out
   await track.applyConstraints({ ...constraints, channelCount: 2 });
 }
