@@ -58,7 +58,7 @@ export class Sound {
 
   /** Keeps the audio in step with the picture. Call it for every frame. */
   async keepUp(peak: number): Promise<void> {
-    if (!this.isRunning || !this.#lag?.isDue(this.#context.currentTime, peak)) return;
+    if (!this.isRunning || !this.#lag?.isDue(this.#context, peak)) return;
     this.#lag = undefined;
     await Promise.allSettled([...this.#sources.keys()].map(restartDevice));
     const tracks = [...this.#sources.keys()];
