@@ -123,11 +123,12 @@ if (ffmpeg is not null)
 }
 else if (lane == Lane.Thorough && names.Count == 0)
 {
+    var sampled = Array.FindAll(assemblies, assembly => encoding.Contains(assembly) || assembly.Name is "Backup.Tests");
     foreach (var version in (string[])["5.1", "7.1"]) // the oldest, and that of the images
     {
         if (FfmpegOf(version) is { } other)
         {
-            assemblies = [.. assemblies, .. encoding.Select(assembly => assembly with { Ffmpeg = other, SampleOf = version })];
+            assemblies = [.. assemblies, .. sampled.Select(assembly => assembly with { Ffmpeg = other, SampleOf = version })];
         }
         else
         {

@@ -29,7 +29,8 @@ internal sealed class SlideFrames(FfmpegRunner ffmpeg, MediaSettings settings, s
     {
         var count = (int)Math.Ceiling(seconds * SlideDetector.FramesPerSecond);
         var filters = $"{From(start)},scale={SmallFrame.Width}:{SmallFrame.Height}:flags=area,format=gray";
-        await RunAsync($"-vf {filters} -frames:v {count} -f rawvideo frames".Split(' '), ct);
+        // After setpts, ffmpeg 7.1 would otherwise repeat frames to reach another rate.
+        await RunAsync($"-vf {filters} -fps_mode passthrough -frames:v {count} -f rawvideo frames".Split(' '), ct);
         var pixels = await OutputFile.ReadAsync(Path.Combine(WorkDir, "frames"), ct) ?? [];
         return
         [

@@ -22,6 +22,7 @@ public sealed class FoundSlideTests(Studio studio, Servers servers) : IClassFixt
     );
 
     [Fact]
+    [Trait("Ffmpeg", "Sample")]
     public async Task A_new_upload_s_slides_are_read_across_pieces_and_come_back_from_a_backup()
     {
         var earlier = await studio.ReadyAsync();
