@@ -13,11 +13,11 @@ public sealed class EncodedArchiveTests(Studio studio, Servers servers) : IClass
         studio.Platform.StartWorker();
         var clip = await File.ReadAllBytesAsync(await Flashes.MakeAsync("12", 20, "640x360"), Ct);
         var video = await Studio.SendFormAsync(studio.Owner, clip, "lecture.mp4");
-        await UntilAsync(studio.Store, video, 1);
+        await Served.UntilAsync(studio.Store, video, 1);
         var before = await BytesAsync();
 
         await studio.CallAsync(video, "POST /archive", 202);
-        await UntilAsync(studio.Store, video, 2);
+        await Served.UntilAsync(studio.Store, video, 2);
         await studio.CallAsync(video, "DELETE /versions/1", 200);
         await studio.SweepAsync(video);
 
@@ -32,18 +32,10 @@ public sealed class EncodedArchiveTests(Studio studio, Servers servers) : IClass
         Assert.Single(archived.Video);
         await Tool.CheckedAsync("ffmpeg", ["-v", "error", .. archived.Input, "-map", "0", "-f", "null", "-"]);
 
-        await UntilAsync(target.Store, video, 3);
+        await Served.UntilAsync(target.Store, video, 3);
         Assert.False(await target.Store.ScalarAsync<bool>("select is_archived from videos where id = $1", video));
 
         ValueTask<long> BytesAsync() =>
             studio.Platform.Objects.ListAsync(ObjectKeys.Video(video), Ct).AggregateAsync(0L, (sum, each) => sum + each.Bytes, Ct);
     }
-
-    private static Task UntilAsync(TestStore store, Guid video, int version) =>
-        Poll.UntilAsync(
-            () => store.ScalarAsync<int>("select version from videos where id = $1", video),
-            served => served == version,
-            Timely.Within(90),
-            $"version {version}"
-        );
 }

@@ -13,7 +13,7 @@ public sealed class EncodedCutTests(Studio studio, Servers servers) : IClassFixt
         studio.Platform.StartWorker();
         var clip = await File.ReadAllBytesAsync(await Flashes.MakeAsync("12", 20, "640x360"), Ct);
         var video = await Studio.SendFormAsync(studio.Owner, clip, "lecture.mp4");
-        await UntilAsync(studio.Store, 1);
+        await Served.UntilAsync(studio.Store, video, 1);
         await studio.CallAsync(video, "PUT /trim", 202, new { cuts = new[] { new { start = 4.5, end = 10.5 } } });
         await CheckAsync(studio.Store, studio.Viewer.BaseAddress!, 2);
 
@@ -22,7 +22,7 @@ public sealed class EncodedCutTests(Studio studio, Servers servers) : IClassFixt
         await CheckAsync(studio.Store, studio.Viewer.BaseAddress!, 3);
 
         await studio.CallAsync(video, "POST /archive", 202);
-        await UntilAsync(studio.Store, 4);
+        await Served.UntilAsync(studio.Store, video, 4);
         await studio.Platform.SucceedAsync("backup", studio.Platform.Folder("backup"));
         await using var target = await TestPlatform.StartAsync(servers, nodes: 0);
         await target.SucceedAsync("restore", studio.Platform.Folder("backup"));
@@ -35,7 +35,7 @@ public sealed class EncodedCutTests(Studio studio, Servers servers) : IClassFixt
 
         async Task CheckAsync(TestStore store, Uri server, int version)
         {
-            await UntilAsync(store, version);
+            await Served.UntilAsync(store, video, version);
             var played = await Poll.UntilAsync(
                 () => HlsVideo.OpenAsync(new(server, $"/stream/{video}/manifest")),
                 served => served.Video.First().Playlist.AbsolutePath.Contains($"/v{version}-", StringComparison.Ordinal),
@@ -44,17 +44,8 @@ public sealed class EncodedCutTests(Studio studio, Servers servers) : IClassFixt
             );
             foreach (var rendition in played.Video)
             {
-                var frames = await Tool.CheckedAsync("ffmpeg", ["-v", "error", .. rendition.Input, "-f", "framecrc", "-"]);
-                Assert.Equal(12 * 14, frames.Split('\n').Count(line => line.StartsWith("0,", StringComparison.Ordinal)));
+                Assert.Equal(12 * 14, await Served.FramesAsync(rendition));
             }
         }
-
-        Task UntilAsync(TestStore store, int version) =>
-            Poll.UntilAsync(
-                () => store.ScalarAsync<int>("select version from videos where id = $1", video),
-                served => served == version,
-                Timely.Within(90),
-                $"version {version}"
-            );
     }
 }

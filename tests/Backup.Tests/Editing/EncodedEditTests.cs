@@ -67,10 +67,7 @@ public sealed class EncodedEditTests(Studio studio) : IClassFixture<Studio>
             Poll.UntilAsync(() => studio.VersionsAsync(video), seen => seen == versions, Timely.Within(120), versions);
     }
 
-    private static async Task<int> FramesAsync(HlsVideo video) =>
-        (await Tool.CheckedAsync("ffmpeg", ["-v", "error", .. video.Video.First().Input, "-f", "framecrc", "-"]))
-            .Split('\n')
-            .Count(line => line.StartsWith("0,", StringComparison.Ordinal));
+    private static Task<int> FramesAsync(HlsVideo video) => Served.FramesAsync(video.Video.First());
 
     private static async Task<byte[]> ClipAsync(int seconds) =>
         await File.ReadAllBytesAsync(
