@@ -12,7 +12,7 @@ public sealed class ArchiveTests
           'volume ls'*) echo "$VOLUMES" ;;
           compose*) env > "$HOME/variables"; [[ -z $IS_PORT_USED ]] ;;
           *reset-password*) echo https://host/web/reset#token ;;
-          exec*timeout*) echo 'HTTP/1.1 200 OK' ;;
+          exec*timeout*) echo "HTTP/1.1 200 OK {\"status\":\"${HEALTH:-ok}\"}" ;;
           *openssl*) printf -- '-----BEGIN PRIVATE KEY-----\nsecret\n-----END PRIVATE KEY-----\n%s' "$ERROR"; [[ -z $ERROR ]] ;;
           exec*tls.key) [[ -z $IS_KEY_UNREADABLE ]] ;;
           ps*) echo container ;;
@@ -64,6 +64,34 @@ public sealed class ArchiveTests
         );
 
     [Fact]
+    public Task The_first_start_names_the_admin() =>
+        ExpectAsync("./start host it@host > out && ./start host other@host > out && grep ^ADMIN_EMAIL .env", "ADMIN_EMAIL=it@host");
+
+    [Fact]
+    public Task A_worker_that_cannot_encode_is_reported() =>
+        ExpectAsync(
+            """
+            sleep() { ((SECONDS += 30)); }; export -f sleep
+            for each in ok degraded; do HEALTH=$each ./start host |& grep -c 'cannot encode'; done
+            """,
+            "0",
+            "1"
+        );
+
+    [Fact]
+    public Task Certbot_gets_the_name_of_the_site_and_a_hook_that_installs_the_certificate() =>
+        ExpectAsync(
+            """
+            ./start host:8443 > out; echo chain > ~/fullchain.pem; echo key > ~/privkey.pem
+            printf '%s\n' '#!/bin/sh' 'echo $6 $9; RENEWED_LINEAGE=$HOME sh -c "$8"' > ~/certbot; chmod +x ~/certbot
+            ./certificate --staging; cat private/certificates/tls.{crt,key}
+            """,
+            "host --staging",
+            "chain",
+            "key"
+        );
+
+    [Fact]
     public Task A_failure_to_make_the_certificate_is_shown_without_the_key() =>
         ExpectAsync("ERROR=broken ./start host |& grep -oE 'secret|broken'", "broken");
 
@@ -96,6 +124,7 @@ public sealed class ArchiveTests
     [InlineData("echo CHUNK_STORE=false > .env; ./replace storage-node-1", "switched off")]
     [InlineData("VOLUMES=v ./start host", "already has a deployment")]
     [InlineData("./start https://host/", "name or IPv4 address")]
+    [InlineData("./start host admin", "not an email address")]
     [InlineData("./start", "name or IPv4 address")]
     public Task A_mistake_is_explained_before_a_container_changes(string command, string reason) =>
         ExpectAsync($"{command} &> out; echo $?; grep -sE '^(compose|stop|load)' ~/calls; grep -o '{reason}' out", "1", reason);
