@@ -35,6 +35,9 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
     /// <summary>A part of the picture that moves takes about a quarter of its bytes in a key frame.</summary>
     private const double PartPerBytes = 4;
 
+    /// <summary>Uneven, so that slides that change at a steady pace cannot have a transition at every point.</summary>
+    private static readonly double[] _places = [0.074, 0.287, 0.537, 0.694, 0.922];
+
     private static readonly SourceMotion _film = new(1, 1);
 
     /// <param name="index">Set if only a part of the source has been fetched.</param>
@@ -92,8 +95,7 @@ internal sealed record SourceMotion(double UsualPart, double BusyPart)
         }
     }
 
-    public static double[] PointsBetween(double start, double end) =>
-        [.. Enumerable.Range(0, Points).Select(point => start + ((point + 0.5) / Points * (end - start)))];
+    public static double[] PointsBetween(double start, double end) => [.. _places.Select(place => start + (place * (end - start)))];
 
     private static SourceMotion Of(IEnumerable<double> parts)
     {

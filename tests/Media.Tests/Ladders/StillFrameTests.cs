@@ -67,6 +67,17 @@ public sealed class StillFrameTests
     }
 
     [Fact]
+    public async Task Transitions_at_a_steady_pace_do_not_make_slides_a_film()
+    {
+        var picture = $"testsrc2=s={Size}:r=30,trim=end_frame=1,loop=-1:1,negate=enable='between(mod(t,6),3.1,3.5)'";
+        var source = await Clips.MakeAsync("mp4", "-t 30 -c:v libx264 -preset veryfast -qp 20 -g 30 -sc_threshold 0", picture);
+
+        var plan = await new MediaPlanner(Pipeline.Ffmpeg).PlanAsync(new(source), Sources.NewFolder("plan"), _settings, null, Ct);
+
+        Assert.True(plan.Video!.RepeatsStills);
+    }
+
+    [Fact]
     public async Task A_trim_is_exact_also_between_repeats()
     {
         var source = await StillLecture.MakeAsync(StillLecture.Vp8, Size);
