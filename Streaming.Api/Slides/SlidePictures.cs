@@ -9,7 +9,7 @@ public sealed class SlidePictures(SlideStore store)
     /// <param name="file">With <paramref name="range"/>, what the video serves. The caller has checked who may watch it.</param>
     public async Task SendAsync(HttpContext context, string file, SourceRange range, PlaybackGrant? grant)
     {
-        var videoId = Guid.ParseExact(context.RouteValue("videoId"), "D");
+        var videoId = context.VideoId();
         if (
             !Guid.TryParseExact(context.RouteValue("slideId"), "D", out var id)
             || await store.FindPictureAsync(videoId, file, range, id, onlyApproved: true, context.RequestAborted) is not { } picture

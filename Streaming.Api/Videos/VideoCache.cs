@@ -37,13 +37,14 @@ public sealed partial class VideoCache(
     /// <summary>How long these answers are kept. Short, so that a READY video is found quickly even if its event was lost.</summary>
     private static readonly TimeSpan _refusalFor = TimeSpan.FromSeconds(1);
 
-    /// <summary>The same for a deleted video. It can be restored, and the event that reports this can be lost.</summary>
+    /// <summary>How long a deletion counts without the database. Otherwise that decides, because the event can follow a restore.</summary>
     private static readonly TimeSpan _deletedFor = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan _loadWithin = TimeSpan.FromSeconds(10);
 
     private readonly ConcurrentDictionary<Guid, Slot> _slots = new();
     private readonly ConcurrentDictionary<Guid, (Answer<ServedVideo> Answer, long Until)> _refusals = new();
+    private readonly ConcurrentDictionary<Guid, long> _deletedAt = new();
     private readonly Lock _trimming = new();
 
     /// <summary>The answer for a video that does not exist, was deleted or is hidden from clients.</summary>
@@ -65,13 +66,14 @@ public sealed partial class VideoCache(
         Cached(videoId) is { } cached ? new(cached) : new(WaitForLoadAsync(videoId, ct));
 
     /// <summary>Finds a video for a request that has already waited for the database in vain.</summary>
-    public Answer<ServedVideo> FindWithoutDatabase(Guid videoId) => Cached(videoId) ?? Unavailable();
+    public Answer<ServedVideo> FindWithoutDatabase(Guid videoId) => Cached(videoId) ?? Unread(videoId);
 
     /// <summary>Forgets a changed video, except a READY version: that stays until <see cref="RefreshAsync"/> has read the next.</summary>
     /// <returns>Whether a READY version is cached.</returns>
     public bool Invalidate(Guid videoId)
     {
         _refusals.TryRemove(videoId, out _);
+        _deletedAt.TryRemove(videoId, out _);
         if (!_slots.TryGetValue(videoId, out var slot))
         {
             return false;
@@ -94,7 +96,8 @@ public sealed partial class VideoCache(
     /// <summary>Removes a deleted video and its segments.</summary>
     public void Delete(Guid videoId)
     {
-        Refuse(videoId, Unknown, _deletedFor);
+        _refusals.TryRemove(videoId, out _);
+        Put(_deletedAt, videoId, time.GetTimestamp());
         if (_slots.TryRemove(videoId, out var slot) && slot.Video is { } video)
         {
             segments.Remove(video.Keys);
@@ -124,7 +127,7 @@ public sealed partial class VideoCache(
     }
 
     /// <summary>
-    /// Finds a video after comparing its version with the database, for a player that has a manifest from a faster replica. Requests
+    /// Finds a video after comparing its version and owner with the database, for a player that is ahead of this replica. Requests
     /// share one small query at a time, because any client can name a version that does not exist.
     /// </summary>
     public async Task<Answer<ServedVideo>> FindLatestAsync(Guid videoId, CancellationToken ct)
@@ -145,6 +148,19 @@ public sealed partial class VideoCache(
 
     private static Answer<ServedVideo> Unavailable(AccessResource? resource = null) =>
         new(null, Problems.Unavailable.ToResult(retryAfterSeconds: UnavailableRetrySeconds), resource);
+
+    private static void Put<T>(ConcurrentDictionary<Guid, T> known, Guid videoId, T value)
+    {
+        if (known.Count >= MaxRefusals)
+        {
+            known.Clear(); // they can be read again from the database
+        }
+
+        known[videoId] = value;
+    }
+
+    private Answer<ServedVideo> Unread(Guid videoId) =>
+        _deletedAt.TryGetValue(videoId, out var at) && time.GetElapsedTime(at) < _deletedFor ? Unknown : Unavailable();
 
     private Answer<ServedVideo>? Cached(Guid videoId)
     {
@@ -170,21 +186,22 @@ public sealed partial class VideoCache(
         }
         catch (TimeoutException)
         {
-            return Unavailable();
+            return Unread(videoId);
         }
     }
 
     private async Task<bool> CatchUpAsync(Guid videoId, CancellationToken ct)
     {
-        var latest = (await store.ServedAmongAsync([videoId], ct)).GetValueOrDefault(videoId)?.Version;
-        if (IsBehind())
+        var latest = (await store.ServedAmongAsync([videoId], ct)).GetValueOrDefault(videoId);
+        var owner = _slots.GetValueOrDefault(videoId)?.Video?.From.Resource.OwnerId;
+        if (IsBehind() || (latest is not null && latest.Resource.OwnerId != owner))
         {
             await RefreshAsync(videoId, ct);
         }
 
         return !IsBehind();
 
-        bool IsBehind() => _slots.TryGetValue(videoId, out var slot) && slot.Video?.From.Version < latest;
+        bool IsBehind() => _slots.TryGetValue(videoId, out var slot) && slot.Video?.From.Version < latest?.Version;
     }
 
     private async Task<Answer<ServedVideo>> LoadAsync(Guid videoId, Slot slot)
@@ -216,7 +233,7 @@ public sealed partial class VideoCache(
         catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
         {
             Log.DatabaseAway(logger, videoId, exception.Message);
-            return Unavailable();
+            return Unread(videoId);
         }
         finally
         {
@@ -237,18 +254,8 @@ public sealed partial class VideoCache(
         }
         else if (_slots.TryRemove(new(videoId, slot)))
         {
-            Refuse(videoId, answer, _refusalFor);
+            Put(_refusals, videoId, (answer, time.GetTimestamp() + (long)(_refusalFor.TotalSeconds * time.TimestampFrequency)));
         }
-    }
-
-    private void Refuse(Guid videoId, Answer<ServedVideo> answer, TimeSpan keep)
-    {
-        if (_refusals.Count >= MaxRefusals)
-        {
-            _refusals.Clear(); // they can be read again from the database
-        }
-
-        _refusals[videoId] = (answer, time.GetTimestamp() + (long)(keep.TotalSeconds * time.TimestampFrequency));
     }
 
     /// <summary>Drops the least recently used videos beyond the limits, and a tenth more, so that this happens rarely.</summary>

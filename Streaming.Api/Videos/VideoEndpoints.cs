@@ -90,7 +90,7 @@ public sealed class VideoEndpoints(
                     answer = await videos.FindLatestAsync(videoId, context.RequestAborted); // the manifest came from another replica
                 }
 
-                var viewer = answer.Resource is { } media ? await access.WatchAsync(media, context.Request, context.RequestAborted) : null;
+                (answer, var viewer) = await AdmitAsync(context, answer);
                 answer = name is null || viewer is null ? answer : ChooseVersion(context, answer, version, viewer);
                 await (
                     answer.Resource is not null && viewer is null ? VideoCache.Unknown.Problem!.ExecuteAsync(context)
@@ -98,6 +98,21 @@ public sealed class VideoEndpoints(
                     : answer.Problem!.ExecuteAsync(context)
                 );
             });
+    }
+
+    /// <summary>After a handover, tokens are signed for the new owner, whom this replica may not know yet.</summary>
+    private async ValueTask<(Answer<ServedVideo>, Principal? Viewer)> AdmitAsync(HttpContext context, Answer<ServedVideo> answer)
+    {
+        var (request, ct) = (context.Request, context.RequestAborted);
+        var viewer = answer.Resource is { } media ? await access.WatchAsync(media, request, ct) : null;
+        return
+            viewer is null
+            && answer.Value is { Extent: Extent.Whole }
+            && request.Query.ContainsKey("token")
+            && await videos.FindLatestAsync(context.VideoId(), ct) is { Resource: { } now } latest
+            && now.OwnerId != answer.Resource?.OwnerId
+            ? (latest, await access.WatchAsync(now, request, ct))
+            : (answer, viewer);
     }
 
     /// <summary>Keeps a player with the version that its manifest had.</summary>
@@ -120,7 +135,7 @@ public sealed class VideoEndpoints(
             return VideoCache.NotReady(VideoState.Failed).ExecuteAsync(context); // only players that have begun get its end
         }
 
-        var videoId = Guid.ParseExact(context.RouteValue("videoId"), "D");
+        var videoId = context.VideoId();
         uses.Add(context.Request, videoId, isPlayed: false);
         if (HttpMethods.IsGet(context.Request.Method) && !video.IsArchived) // our player polls that manifest
         {
@@ -134,7 +149,7 @@ public sealed class VideoEndpoints(
     private Task SendPlaylistAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant)
     {
         var name = VersionedName.Parse(context.TrackName()).Rest;
-        uses.Add(context.Request, Guid.ParseExact(context.RouteValue("videoId"), "D"), isPlayed: video.WasRemoved(name));
+        uses.Add(context.Request, context.VideoId(), isPlayed: video.WasRemoved(name));
         return SendAsync(context, video, video.FindPlaylist(name, grant), grant, Problems.UnknownTrack);
     }
 
@@ -143,7 +158,7 @@ public sealed class VideoEndpoints(
     {
         if (video.IsArchived && SegmentId.TryParse(context.RouteValue("segmentId"), out var id) && id.Index > 1)
         {
-            uses.Add(context.Request, Guid.ParseExact(context.RouteValue("videoId"), "D"), isPlayed: true);
+            uses.Add(context.Request, context.VideoId(), isPlayed: true);
         }
 
         return objects.SendAsync(context, segment, Caching.Immutable.For(grant));
@@ -151,7 +166,7 @@ public sealed class VideoEndpoints(
 
     private async Task SendCaptionsAsync(HttpContext context, ServedVideo video, PlaybackGrant? grant)
     {
-        var videoId = Guid.ParseExact(context.RouteValue("videoId"), "D");
+        var videoId = context.VideoId();
         var file = await captions.FindAsync(videoId, video, context.RouteValue("segmentId"), context.RequestAborted);
         await SendAsync(context, video, file, grant, Problems.UnknownSegment);
     }

@@ -1,5 +1,7 @@
 using System.Net;
 using Lifecycle.Contracts.Videos;
+using Microsoft.Extensions.DependencyInjection;
+using Streaming.Api.Videos;
 using Streaming.Tests.Platform;
 
 namespace Streaming.Tests.Lifecycle;
@@ -31,6 +33,19 @@ public sealed class ChangeTests(Stack stack) : IClassFixture<Stack>
         );
         using var answer = await stack.Replica.GetAsync(segment);
         Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
+    }
+
+    [Fact]
+    public async Task A_restored_video_plays_even_if_its_deletion_is_reported_later()
+    {
+        var video = await stack.Library.ReadyAsync(1000);
+        await stack.Library.EventsAreSentAsync();
+        var replica = await stack.StartReplicaAsync();
+        await replica.ReadAllAsync(video);
+
+        replica.Services.GetRequiredService<VideoCache>().Delete(video.Id);
+
+        await replica.ReadAllAsync(video);
     }
 
     [Fact]

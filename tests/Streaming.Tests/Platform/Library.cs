@@ -326,6 +326,9 @@ public sealed class Library : IAsyncDisposable
         await transaction.CommitAsync(Ct);
     }
 
+    /// <summary>Sends no event, so replicas are as they are before it arrives.</summary>
+    public Task HandOverAsync(Guid id, Guid heir) => ExecuteAsync("update videos set owner_id = $2 where id = $1", id, heir);
+
     /// <summary>Adds a completed edge copy, as a worker leaves it.</summary>
     public Task AddEdgeCopyAsync(SeededVideo video, Guid copyId) =>
         ExecuteAsync(

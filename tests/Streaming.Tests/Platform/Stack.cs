@@ -108,6 +108,8 @@ public sealed class Replica : IAsyncDisposable
     /// <summary>The replica's own meters, separate from those of other replicas.</summary>
     public IMeterFactory Meters => _app.Services.GetRequiredService<IMeterFactory>();
 
+    public IServiceProvider Services => _app.Services;
+
     public SkippingTime Time => (SkippingTime)_app.Services.GetRequiredService<TimeProvider>();
 
     /// <param name="settings">Further settings, such as <c>Streaming:Videos=2</c>.</param>

@@ -62,6 +62,27 @@ public sealed class RevocationTests(Stack stack) : IClassFixture<Stack>
     }
 
     [Fact]
+    public async Task After_a_handover_the_heirs_token_works_at_once_and_ends_the_leavers()
+    {
+        var ((leaver, leaverKey), (heir, heirKey)) = (await stack.Library.AddOwnerAsync(), await stack.Library.AddOwnerAsync());
+        var video = await stack.Library.ReadyAsync(1000);
+        await stack.Library.ShowAsync(video.Id, leaver, "private");
+        await stack.Library.EventsAreSentAsync();
+        var replica = await stack.StartReplicaAsync();
+        Assert.Equal(HttpStatusCode.OK, await StatusAsync(leaverKey));
+
+        await stack.Library.HandOverAsync(video.Id, heir);
+
+        Assert.Equal(HttpStatusCode.OK, await StatusAsync(heirKey));
+        Assert.Equal(HttpStatusCode.NotFound, await StatusAsync(leaverKey));
+        leaverKey.Dispose();
+        heirKey.Dispose();
+
+        Task<HttpStatusCode> StatusAsync(SigningPair key) =>
+            replica.StatusAsync($"/stream/{video.Id}/manifest?token={key.Token(SigningPair.Claims(video.Id))}");
+    }
+
+    [Fact]
     public async Task A_replica_that_is_cut_off_from_the_database_stops_a_video_that_became_private_and_no_other()
     {
         var owner = await stack.Library.AddAccountAsync();
