@@ -3,7 +3,13 @@ using FaultRun.Clients;
 namespace FaultRun;
 
 /// <param name="OwnAddress">Where the platform reaches this process.</param>
-public sealed record Target(Uri Gateway, string Ingest, string OwnAddress, Func<Task<IReadOnlyList<string>>> ListBucketAsync);
+public sealed record Target(Uri Gateway, string Ingest, string OwnAddress, Func<Task<IReadOnlyList<string>>> ListBucketAsync)
+{
+    /// <summary>As in scripts/cluster/values.yaml.</summary>
+    public static Credentials Admin { get; } = new("admin@example.com", "correct horse battery staple");
+}
+
+public sealed record Credentials(string Email, string Password);
 
 /// <summary>Runs the clients of a new account, lets them finish, and deletes everything.</summary>
 public sealed class ClientRun : IDisposable
@@ -50,18 +56,30 @@ public sealed class ClientRun : IDisposable
         var clips = await Task.WhenAll(new[] { 7, 9, 13 }.Select(seconds => Clip.CreateAsync(_folder, seconds, 52_000 / seconds)));
         var show = await Clip.CreateAsync(_folder, 8, 100);
         var before = await _target.ListBucketAsync();
-        await _account.RegisterAsync();
+        var large = await Clip.CreateAsync(_folder, 3, 1500, lines: 360);
+        using Api admin = new(_target.Gateway, _history, timeoutSeconds: 15);
+        using Api leaver = new(_target.Gateway, _history, timeoutSeconds: 15);
+        await admin.SignInAsync(Target.Admin);
+        var heir = await _account.RegisterAsync();
+        Handover handover = new(admin, leaver, (await leaver.RegisterAsync()).Id, new(leaver, _player, _history), heir.Email);
+        await using var leaversWebhooks = await WebhookListener.StartAsync(leaver, _history, _target.OwnAddress);
         await using var webhooks = await WebhookListener.StartAsync(_account, _history, _target.OwnAddress);
 
         Random random = new(seed);
-        Editor editor = new(_account, _owner, _player, _history, new(random.Next()));
-        Sharer sharer = new(_account, _guest, await _guest.RegisterAsync(), _anonymous, _history);
+        Editor editor = new(_account, _owner, _history, new(random.Next()));
+        Editor recorder = new(_account, _owner, _history, new(random.Next()));
+        Keeper keeper = new(_account, _owner, _history);
+        Sharer sharer = new(_account, _guest, (await _guest.RegisterAsync()).Id, _anonymous, _history);
         Protocol[] protocols = [Protocol.Form, Protocol.Parts, Protocol.Tus];
         var writers = Task.WhenAll([
             .. protocols.Select(protocol => UploadAsync(protocol, clips, new(random.Next()))),
             BroadcastAsync(show),
             RepeatAsync("editor", () => editor.EditAsync(clips), pauseSeconds: 10, _faultsOver.Token),
             RepeatAsync("sharer", () => ShareAsync(sharer, show), pauseSeconds: 20, _faultsOver.Token),
+            RepeatAsync("recorder", () => recorder.RecordAndCutAsync(clips[0]), pauseSeconds: 20, _faultsOver.Token),
+            RepeatAsync("archivist", () => keeper.ArchiveAsync(large), pauseSeconds: 20, _faultsOver.Token),
+            RepeatAsync("trash", () => keeper.TrashAndRestoreAsync(show), pauseSeconds: 20, _faultsOver.Token),
+            RepeatAsync("handover", () => keeper.TakeOverAsync(show, handover, sharer), pauseSeconds: 20, _faultsOver.Token),
         ]);
         var viewers = Task.WhenAll(
             ViewAsync(new(random.Next())),
@@ -140,7 +158,7 @@ public sealed class ClientRun : IDisposable
         await _owner.DeleteKeptAsync(Hiding.Private);
         await Wait.AtMostAsync(CleanupSeconds, async () =>
         {
-            await Task.WhenAll(_unseenRecordings.Select(video => _account.SendAsync(HttpMethod.Delete, $"/api/v1/videos/{video}")));
+            await Task.WhenAll(_unseenRecordings.Select(_owner.EraseAsync));
             return (keys = await ListAsync()).Count == 0;
         });
         _history.Add(new BucketListed(IsFinal: true, keys));

@@ -11,7 +11,6 @@ settings:
   Worker__RetryDelaysSeconds__3: 16
   Worker__RetryDelaysSeconds__4: 32
   Worker__Slots: 3
-  Videos__UndoHours: 0
   Uploads__SessionHours: "0.1"
   Streams__KeepSeconds: 0
   Streams__ResumeWithinSeconds: 60

@@ -25,6 +25,10 @@ public sealed class CheckerTests
         .. Edit(EditKind.Replace, 10, "10 11 12 13", "WEBVTT\nHello"),
         new Captioned("Parts", "Hallo"),
         .. Edit(EditKind.Trim, 11, "11 12", "WEBVTT\nHello\nWEBVTT\nHallo"),
+        new Edited("Recording", EditKind.Cut, 10, 3, CutAt: 11, Cut: 2),
+        .. Played("Recording", "10 13 14"),
+        new WebhookArrived("Recording", "video.updated", true),
+        .. Enum.GetValues<EditKind>().Where(kind => kind > EditKind.Cut).SelectMany(Kept),
         .. Enum.GetValues<ShareKind>().SelectMany(Share),
         new Retried("GET /", "503"),
         new FaultEnded(FaultKind.Kill, "target"),
@@ -46,6 +50,9 @@ public sealed class CheckerTests
         ["edits: cut a frame late"] = [.. _correct, new Decoded("Parts", false, 2, "", "12 13")],
         ["edits: frames out of order"] = [.. _correct, new Decoded("Parts", false, 2, "", "12 11")],
         ["edits: damaged audio"] = [.. _correct, new Decoded("Parts", true, 9, "invalid band type")],
+        ["edits: a cut frame is shown"] = [.. _correct, new Decoded("Recording", false, 3, "", "10 12 14")],
+        ["edits: a handover loses a frame"] = [.. _correct, new Decoded("Handover", false, 1, "", "20")],
+        ["coverage: no archive"] = Without(entry => entry is Edited { Kind: EditKind.Archive }),
         ["captions: never loaded"] = Without(entry => entry is CaptionsLoaded),
         ["captions: a track is lost later"] = [.. _correct, new CaptionsLoaded("Parts", "WEBVTT\nHallo")],
         ["shared: refused"] = [new AccessUsed("Grant", "/open", 1, 404), .. _correct],
@@ -127,10 +134,14 @@ public sealed class CheckerTests
         [
             new Edited("Parts", kind, first, numbers.Split(' ').Length),
             new CaptionsLoaded("Parts", captions),
-            new Decoded("Parts", false, numbers.Split(' ').Length, "", numbers),
-            new Decoded("Parts", true, 9, ""),
+            .. Played("Parts", numbers),
             new WebhookArrived("Parts", "video.updated", true),
         ];
+
+    private static Entry[] Kept(EditKind kind) => [new Edited($"{kind}", kind, 20, 2), .. Played($"{kind}", "20 21")];
+
+    private static Entry[] Played(string video, string numbers) =>
+        [new Decoded(video, false, numbers.Split(' ').Length, "", numbers), new Decoded(video, true, 9, "")];
 
     private static Entry[] Share(ShareKind kind) =>
         [

@@ -50,7 +50,12 @@ public sealed class ClientRunTests
     private static void ApplySettings(IDistributedApplicationTestingBuilder builder)
     {
         var settings = _values.SelectMany(file => RenderedChart.Parse(File.ReadAllText(Repository.PathOf(file)))!["settings"]!.AsObject());
-        foreach (var (name, value) in settings)
+        foreach (
+            var (name, value) in settings.Concat([
+                new("Accounts__AdminEmail", Target.Admin.Email),
+                new("Accounts__AdminPassword", Target.Admin.Password),
+            ])
+        )
         {
             foreach (var service in builder.Resources.OfType<ProjectResource>())
             {

@@ -22,9 +22,14 @@ internal sealed record Reply(string Request, int Status, HttpResponseHeaders Hea
         statuses.Contains(Status) ? this : throw new InvalidOperationException($"{Request} returned {Status}: {Text}");
 }
 
+internal sealed record Account(string Id, string Email);
+
 /// <summary>An HTTP client of the gateway that retries what the API calls temporary.</summary>
 internal sealed class Api(Uri gateway, History history, double timeoutSeconds) : IDisposable
 {
+    /// <summary>Longer than a freeze or a cut, with TCP's retransmission, holds up a request.</summary>
+    private const double LateRequestSeconds = 60;
+
     // Connections are short-lived, so that requests reach every gateway.
     private readonly HttpClient _http = new(
         new SocketsHttpHandler
@@ -42,14 +47,20 @@ internal sealed class Api(Uri gateway, History history, double timeoutSeconds) :
 
     public Uri Gateway => gateway;
 
-    /// <returns>The id of the new account, for which this client then acts.</returns>
-    public async Task<string> RegisterAsync()
+    /// <returns>The new account, for which this client then acts.</returns>
+    public async Task<Account> RegisterAsync()
     {
-        var account = new { email = $"{Guid.NewGuid():N}@example.com", password = Guid.NewGuid().ToString() };
+        Credentials account = new($"{Guid.NewGuid():N}@example.com", Guid.NewGuid().ToString());
         var reply = await SendAsync(HttpMethod.Post, "/api/v1/auth/register", account);
         _http.DefaultRequestHeaders.Add("X-API-Key", reply.Expect(201).Field("api_key"));
-        return reply.Field("id");
+        return new(reply.Field("id"), account.Email);
     }
+
+    public async Task SignInAsync(Credentials account) =>
+        _http.DefaultRequestHeaders.Add(
+            "X-API-Key",
+            (await SendAsync(HttpMethod.Post, "/api/v1/auth/login", account)).Expect(200).Field("api_key")
+        );
 
     public Api WithToken(string token)
     {
@@ -87,13 +98,20 @@ internal sealed class Api(Uri gateway, History history, double timeoutSeconds) :
     public Task<Reply> SendAsync(HttpMethod method, string path, object? body = null) =>
         SendAsync(() => new(method, path) { Content = body is null ? null : JsonContent.Create(body) });
 
-    public async Task DeleteAsync(string path)
+    /// <summary>Repeats a change that has no response yet. An earlier attempt may have made it, so a repeat may find nothing.</summary>
+    /// <returns>Completes when no attempt can arrive any more, and undo a later change.</returns>
+    public async Task<Task> ChangeAsync(HttpMethod method, string path, int status, object? body = null)
     {
-        if ((await TryAsync(new(HttpMethod.Delete, path)))?.Expect(204) is null)
+        if ((await TryAsync(new(method, path) { Content = body is null ? null : JsonContent.Create(body) }))?.Expect(status) is not null)
         {
-            (await SendAsync(HttpMethod.Delete, path)).Expect(204, 404); // the first request may have been committed
+            return Task.CompletedTask;
         }
+
+        (await SendAsync(method, path, body)).Expect(status, status == 204 ? 404 : status);
+        return Wait.SecondsAsync(LateRequestSeconds);
     }
+
+    public Task DeleteAsync(string path) => ChangeAsync(HttpMethod.Delete, path, 204);
 
     public void Dispose() => _http.Dispose();
 }

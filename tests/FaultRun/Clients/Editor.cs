@@ -1,13 +1,11 @@
-using System.Text.Json.Nodes;
-
 namespace FaultRun.Clients;
 
-/// <summary>Captions, replaces and trims a new video.</summary>
+/// <summary>Captions, replaces, trims and cuts new videos.</summary>
 /// <remarks>
 /// A request that timed out can still arrive after later ones, and must not undo them. So each language is written once, an upload
 /// token replaces one file only, and the trim comes last.
 /// </remarks>
-internal sealed class Editor(Api api, Owner owner, Player player, History history, Random random)
+internal sealed class Editor(Api api, Owner owner, History history, Random random)
 {
     public async Task EditAsync(Clip[] clips)
     {
@@ -48,22 +46,19 @@ internal sealed class Editor(Api api, Owner owner, Player player, History histor
         await FollowAsync(new(video, EditKind.Trim, clip.FirstFrame + start, end - start));
     }
 
-    /// <summary>Plays the newest version when it is finished. If the edit was lost, that has the wrong frames.</summary>
-    private async Task FollowAsync(Edited edit)
+    /// <summary>Records a video, and cuts a part out of its middle.</summary>
+    public async Task RecordAndCutAsync(Clip clip)
+    {
+        var video = await owner.UploadPrivateAsync(clip, Protocol.Recording);
+        var (start, frames) = (random.Next(Clip.FramesPerSecond, clip.Frames / 2), random.Next(5, 2 * Clip.FramesPerSecond));
+        var cut = new { start = (double)start / Clip.FramesPerSecond, end = (double)(start + frames) / Clip.FramesPerSecond };
+        (await api.SendAsync(HttpMethod.Put, $"{Owner.PathOf(video)}/trim", new { cuts = new[] { cut } })).Expect(202);
+        await FollowAsync(new(video, EditKind.Cut, clip.FirstFrame, clip.Frames - frames, clip.FirstFrame + start, frames));
+    }
+
+    private Task FollowAsync(Edited edit)
     {
         history.Add(edit);
-        JsonNode newest = null!;
-        await Wait.ForAsync($"{edit}", async () =>
-        {
-            newest = (await api.SendAsync(HttpMethod.Get, $"{Owner.PathOf(edit.Video)}/versions")).Expect(200).Json["versions"]![0]!;
-            return $"{newest["status"]}" != "processing";
-        });
-        if ($"{newest["status"]}" != "current")
-        {
-            throw new InvalidDataException($"{edit} ended as {newest.ToJsonString()}");
-        }
-
-        player.ExpectVersion(edit.Video, (int)newest["version"]!);
-        await player.DecodeAsync(edit.Video);
+        return owner.PlayNewestAsync(edit.Video);
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.Json.Nodes;
 
 namespace FaultRun.Clients;
 
@@ -12,6 +13,8 @@ internal sealed class Owner(Api api, Player player, History history)
     private int _played = -1;
 
     public static string PathOf(string video) => $"/api/v1/videos/{video}";
+
+    public static string TrashPathOf(string video) => $"/api/v1/trash/{video}";
 
     public async Task UploadAsync(Protocol protocol, Clip clip, bool withdraws)
     {
@@ -29,12 +32,47 @@ internal sealed class Owner(Api api, Player player, History history)
     }
 
     /// <summary>Uploads a video that is private from the start, so that no cache can serve it without a token.</summary>
-    public async Task<string> UploadPrivateAsync(Clip clip)
+    public async Task<string> UploadPrivateAsync(Clip clip, Protocol protocol = Protocol.Parts)
     {
-        var video = await new Uploader(api).UploadWithTokenAsync(Protocol.Parts, clip.Bytes, new { visibility = "private" });
-        history.Add(new Acknowledged(video, Protocol.Parts, clip.Frames));
-        _kept[video] = Hiding.Private;
-        return await BecomesReadyAsync(video) ? video : throw new InvalidDataException($"{video} has failed.");
+        Uploader uploader = new(api);
+        var video =
+            protocol == Protocol.Recording
+                ? await uploader.UploadAsync(protocol, clip.Bytes)
+                : await uploader.UploadWithTokenAsync(protocol, clip.Bytes, new { visibility = "private" });
+        history.Add(new Acknowledged(video, protocol, clip.Frames));
+        KeepPrivate(video);
+        await (await BecomesReadyAsync(video) ? DecodeAsync(video) : throw new InvalidDataException($"{video} has failed."));
+        return video;
+    }
+
+    public void KeepPrivate(string video) => _kept[video] = Hiding.Private;
+
+    public async Task DecodeAsync(string video) =>
+        await player.DecodeAsync(video, _kept.GetValueOrDefault(video) is null ? "" : $"?token={await TokenAsync(video)}");
+
+    /// <summary>Plays the newest version when it is finished. If an edit was lost, that has the wrong frames.</summary>
+    public async Task PlayNewestAsync(string video)
+    {
+        JsonNode newest = null!;
+        await Wait.ForAsync($"the newest version of {video}", async () =>
+        {
+            newest = (await api.SendAsync(HttpMethod.Get, $"{PathOf(video)}/versions")).Expect(200).Json["versions"]![0]!;
+            return $"{newest["status"]}" != "processing";
+        });
+        if ($"{newest["status"]}" != "current")
+        {
+            throw new InvalidDataException($"The edit of {video} ended as {newest.ToJsonString()}");
+        }
+
+        player.ExpectVersion(video, (int)newest["version"]!);
+        await DecodeAsync(video);
+    }
+
+    /// <summary>Deletes a video that may not exist, and takes it out of the trash.</summary>
+    public async Task EraseAsync(string video)
+    {
+        await api.SendAsync(HttpMethod.Delete, PathOf(video));
+        await api.SendAsync(HttpMethod.Delete, TrashPathOf(video));
     }
 
     /// <summary>Waits until the recording of a stream that has ended is a video, and treats it as an upload.</summary>
@@ -48,7 +86,7 @@ internal sealed class Owner(Api api, Player player, History history)
     public Task ReplayAsync() => Parallel.ForEachAsync(_kept, async (kept, _) =>
         {
             history.Add(new StatusSeen(kept.Key, await StatusAsync(kept.Key)));
-            await player.DecodeAsync(kept.Key, kept.Value is null ? "" : $"?token={await TokenAsync(kept.Key)}");
+            await DecodeAsync(kept.Key);
         });
 
     /// <summary>Deletes only videos that a client knows. A duplicate that a retry has created therefore stays in the bucket.</summary>
@@ -108,5 +146,6 @@ internal sealed class Owner(Api api, Player player, History history)
         }
 
         history.Add(new Hidden(video, how));
+        await (how == Hiding.Private ? Task.CompletedTask : api.DeleteAsync(TrashPathOf(video)));
     }
 }

@@ -11,7 +11,7 @@ internal sealed class Player(Api api, History history, string folder)
     private readonly ConcurrentDictionary<(long Sequence, Uri Address), bool> _liveSegments = new();
     private readonly ConcurrentDictionary<string, int> _versions = new();
 
-    /// <summary>Makes <see cref="DecodeAsync"/> wait for this version, because caches can still have an earlier one.</summary>
+    /// <summary>Makes <see cref="DecodeAsync"/> wait for this version or a later one, because caches can still have an earlier one.</summary>
     public void ExpectVersion(string video, int version) => _versions[video] = version;
 
     /// <summary>Loads every track of a READY video and decodes it.</summary>
@@ -22,7 +22,9 @@ internal sealed class Player(Api api, History history, string folder)
         var top = await Wait.ForResultAsync($"version {version} of {video}", async () =>
         {
             var text = (await RequireAsync(manifest)).Text;
-            return version < 2 || text.Contains($"/v{version}-", StringComparison.Ordinal) ? new Playlist(manifest, text) : null;
+            return version < 2 || text.Split("/v").Any(rest => int.TryParse(rest.Split('-')[0], out var shown) && shown >= version)
+                ? new Playlist(manifest, text)
+                : null;
         });
         await (isEdited ? LoadCaptionsAsync(video, top) : Task.CompletedTask);
         foreach (var track in top.Tracks)

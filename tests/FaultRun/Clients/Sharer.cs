@@ -1,38 +1,33 @@
 using System.Collections.Concurrent;
-using System.Net.Http.Json;
 
 namespace FaultRun.Clients;
 
 /// <summary>Shares private videos with a guest, who plays them. After the revocation, the guest keeps repeating those requests.</summary>
 internal sealed class Sharer(Api api, Api guest, string guestId, Api anonymous, History history)
 {
-    /// <summary>Longer than a freeze or a cut, with TCP's retransmission, holds up a request.</summary>
-    private const double LateRequestSeconds = 60;
-
     private readonly ConcurrentQueue<Use> _revoked = new();
 
     public async Task GrantAsync(string video)
     {
-        var (path, attempts) = ($"{Owner.PathOf(video)}/access/{guestId}", 0);
-        var granted = await api.SendAsync(() =>
-        {
-            attempts++;
-            return new(HttpMethod.Put, path) { Content = JsonContent.Create(new { role = "viewer" }) };
-        });
-        granted.Expect(200);
+        var path = $"{Owner.PathOf(video)}/access/{guestId}";
+        var settled = await api.ChangeAsync(HttpMethod.Put, path, 200, new { role = "viewer" });
         var uses = await PlayAsync(ShareKind.Grant, new(path, guest, new(api.Gateway, $"/api/v1/public/videos/{video}")));
-
-        // An attempt that arrived after the revocation would rightly grant access again.
-        await Wait.SecondsAsync(attempts > 1 ? LateRequestSeconds : 0);
-        await RevokeAsync(path, uses);
+        await settled; // an attempt that arrived after the revocation would rightly grant access again
+        await api.DeleteAsync(path);
+        Revoked(uses);
     }
 
+    public Task LinkAsync(string video) => LinkAsync(video, api, ShareKind.Link, api.DeleteAsync);
+
     /// <summary>A retry can create a second link, whose secret no client learns.</summary>
-    public async Task LinkAsync(string video)
+    /// <param name="end">Gets the link's path, and must end its access.</param>
+    public async Task LinkAsync(string video, Api owner, ShareKind kind, Func<string, Task> end)
     {
-        var link = (await api.SendAsync(HttpMethod.Post, "/api/v1/share-links", new { video_id = video })).Expect(201);
+        var link = (await owner.SendAsync(HttpMethod.Post, "/api/v1/share-links", new { video_id = video })).Expect(201);
         var (path, secret) = ($"/api/v1/share-links/{link.Field("id")}", link.Field("url").Split('#')[1]);
-        await RevokeAsync(path, await PlayAsync(ShareKind.Link, new(path, anonymous, new(api.Gateway, "/api/v1/public/shared"), secret)));
+        var uses = await PlayAsync(kind, new(path, anonymous, new(api.Gateway, "/api/v1/public/shared"), secret));
+        await end(path);
+        Revoked(uses);
     }
 
     public Task RevisitAsync(Random random) =>
@@ -57,10 +52,9 @@ internal sealed class Sharer(Api api, Api guest, string guestId, Api anonymous, 
         }
     }
 
-    private async Task RevokeAsync(string path, List<Use> uses)
+    private void Revoked(List<Use> uses)
     {
-        await api.DeleteAsync(path);
-        history.Add(new AccessRevoked(path));
+        history.Add(new AccessRevoked(uses[0].Share));
         uses.ForEach(_revoked.Enqueue);
     }
 

@@ -14,7 +14,7 @@ internal sealed class Uploader(Api api)
         {
             Protocol.Form => FormAsync(file, Guid.NewGuid().ToString()),
             Protocol.Parts => PartsAsync(file, Guid.NewGuid().ToString()),
-            Protocol.Tus => TusAsync(file),
+            Protocol.Tus or Protocol.Recording => TusAsync(file, isRecording: protocol == Protocol.Recording),
             _ => throw new ArgumentOutOfRangeException(nameof(protocol)),
         };
 
@@ -61,26 +61,29 @@ internal sealed class Uploader(Api api)
         return (await api.SendAsync(HttpMethod.Post, $"{path}/complete")).Expect(200).Field("id");
     }
 
-    private async Task<string> TusAsync(byte[] file)
+    private async Task<string> TusAsync(byte[] file, bool isRecording)
     {
-        var created = await api.SendAsync(() => Tus(HttpMethod.Post, "/files", ("Upload-Length", file.Length)));
+        (string, object) length = ("Upload-Length", file.Length);
+        (string, object)[] begin = isRecording ? [("Upload-Defer-Length", 1), ("Upload-Metadata", "recording")] : [length];
+        var created = await api.SendAsync(() => Tus(HttpMethod.Post, "/files", begin));
         var path = new Uri(api.Gateway, created.Expect(201).Headers.Location!).AbsolutePath;
         var (last, offset) = (created, 0);
         await Wait.ForAsync(path, async () =>
         {
-            var patch = Tus(HttpMethod.Patch, path, ("Upload-Offset", offset));
+            var endsRecording = isRecording && offset + PatchBytes >= file.Length;
+            var patch = Tus(HttpMethod.Patch, path, endsRecording ? [("Upload-Offset", offset), length] : [("Upload-Offset", offset)]);
             patch.Content = new SlowContent(file[offset..Math.Min(file.Length, offset + PatchBytes)], "application/offset+octet-stream");
             last = await api.TryAsync(patch) is { Status: not 409 } reply
                 ? reply.Expect(204)
                 : (await api.SendAsync(() => Tus(HttpMethod.Head, path))).Expect(200);
             var stored = int.Parse(last.Header("Upload-Offset")!);
             offset = stored >= offset ? stored : throw new InvalidDataException($"{path} went back from offset {offset} to {stored}.");
-            return offset == file.Length;
+            return offset == file.Length && last.Header("Upload-Defer-Length") is null;
         });
         return last.Header("X-Video-Id") ?? throw new InvalidDataException($"{last.Request} reported all bytes, but no video.");
     }
 
-    private static HttpRequestMessage Tus(HttpMethod method, string path, params (string Name, int Value)[] headers)
+    private static HttpRequestMessage Tus(HttpMethod method, string path, params (string Name, object Value)[] headers)
     {
         HttpRequestMessage request = new(method, path) { Headers = { { "Tus-Resumable", "1.0.0" } } };
         foreach (var (name, value) in headers)

@@ -39,7 +39,7 @@ public static class Checker
                     StatusSeen { Status: "COMPLETE" } seen => (seen.Subject, "stream.completed"),
                     StatusSeen { Status: "FAILED" } seen => (seen.Subject, "stream.failed"),
                     Hidden hidden => (hidden.Video, hidden.How == Hiding.Private ? "video.updated" : "video.deleted"),
-                    Edited edit => (edit.Video, "video.updated"),
+                    Edited { Kind: <= EditKind.Cut } edit => (edit.Video, "video.updated"),
                     _ => default,
                 }
             )

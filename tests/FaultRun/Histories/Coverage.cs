@@ -32,7 +32,12 @@ public static class Coverage
 
         foreach (var kind in Enum.GetValues<EditKind>())
         {
-            yield return ($"edits of the kind {kind} during the faults", during.OfType<Edited>().Count(edit => edit.Kind == kind), 1);
+            // An archive waits for idle time, which can come only after the faults.
+            yield return (
+                $"edits of the kind {kind} during the faults",
+                during.OfType<Edited>().Count(edit => edit.Kind == kind),
+                kind == EditKind.Unarchive ? 0 : 1
+            );
         }
 
         yield return ("caption tracks during the faults", during.OfType<Captioned>().Count(), 2);

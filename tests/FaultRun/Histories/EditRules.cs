@@ -19,7 +19,10 @@ internal static class EditRules
     public static IEnumerable<string> WrongFrames(IReadOnlyList<Entry> history) =>
         from edit in history.OfType<Edited>()
         let tracks = TracksAfter(history, edit, edit.Video)
-        let numbers = string.Join(' ', Enumerable.Range(edit.FirstFrame, edit.Frames))
+        let numbers = string.Join(
+            ' ',
+            Enumerable.Range(edit.FirstFrame, edit.Frames + edit.Cut).Except(Enumerable.Range(edit.CutAt, edit.Cut))
+        )
         where !AreWhole(tracks, edit.Frames) || tracks.Exists(track => !track.IsAudio && track.Numbers != numbers)
         select $"{edit} gave [{string.Join(", ", tracks)}]";
 

@@ -33,6 +33,9 @@ public enum Protocol
     Form,
     Parts,
     Tus,
+
+    /// <summary>tus without a length, as the recorder sends it.</summary>
+    Recording,
     Broadcast,
 }
 
@@ -49,12 +52,22 @@ public enum EditKind
 {
     Replace,
     Trim,
+    Cut,
+
+    // These must change no frame.
+    Archive,
+    Unarchive,
+    RestoreFromTrash,
+    Handover,
 }
 
 public enum ShareKind
 {
     Grant,
     Link,
+
+    /// <summary>A link that ends because its owner's videos are handed over.</summary>
+    LinkOfLeaver,
 }
 
 public enum FaultKind
@@ -90,7 +103,8 @@ public sealed record LiveSegmentSeen(string Playlist, long Sequence, string Path
 public sealed record Hidden(string Video, Hiding How) : Entry;
 
 /// <summary>The platform has accepted an edit, after which the video must show these frames.</summary>
-public sealed record Edited(string Video, EditKind Kind, int FirstFrame, int Frames) : Entry;
+/// <param name="Cut">The number of frames that are missing from the frame <paramref name="CutAt"/> on.</param>
+public sealed record Edited(string Video, EditKind Kind, int FirstFrame, int Frames, int CutAt = 0, int Cut = 0) : Entry;
 
 /// <summary>The platform has accepted a track with this one cue.</summary>
 public sealed record Captioned(string Video, string Text) : Entry;
