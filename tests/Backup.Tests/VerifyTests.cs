@@ -7,6 +7,20 @@ namespace Backup.Tests;
 public sealed class VerifyTests(Servers servers)
 {
     [Fact]
+    public async Task A_restore_succeeds_beside_the_files_of_later_uploads_and_leaves_them_to_verify()
+    {
+        await using var platform = await TestPlatform.StartAsync(servers, nodes: 0);
+        var folder = platform.Folder("backup");
+        await platform.SucceedAsync("backup", folder);
+        var (_, later, _) = await platform.ReadyAsync();
+
+        var output = await platform.SucceedAsync("restore", folder, "--replace");
+
+        Assert.Contains("only the replaced databases need: 2.", output, StringComparison.Ordinal);
+        Assert.Contains($"{later} is orphaned", await platform.SucceedAsync("verify", "--repair"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Missing_changed_and_orphaned_objects_are_named_and_repaired_from_a_backup()
     {
         await using var platform = await TestPlatform.StartAsync(servers);

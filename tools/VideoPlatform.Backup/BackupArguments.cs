@@ -64,7 +64,7 @@ internal sealed class BackupArguments
     /// <summary>Where the backups are, or <see langword="null"/> if none is given.</summary>
     public string? Place { get; }
 
-    public string PlaceOrFail => Place ?? throw Wrong($"Say where the backups are: scripts/{Command} FOLDER, or s3://BUCKET/PREFIX.");
+    public string PlaceOrFail => Place ?? throw Wrong($"Say where the backups are: {Command} FOLDER, or s3://BUCKET/PREFIX.");
 
     public bool Has(string option) => _options.ContainsKey(option);
 

@@ -43,7 +43,7 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
 
         await output.WriteLineAsync($"The platform is restored to {manifest.Point:u}. Comparing it:");
         await using var restored = stores.Reopen();
-        return await new PlatformCheck(restored, from: null, output).RunAsync(readsContent: false, repairs: false, ct);
+        return await new PlatformCheck(restored, from: null, output).AfterRestoreAsync(ct);
     }
 
     /// <exception cref="CommandException">The backup cannot be restored into this platform.</exception>

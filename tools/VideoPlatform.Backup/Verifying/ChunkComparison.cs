@@ -84,7 +84,7 @@ internal sealed class ChunkComparison(PlatformStores stores, Differences differe
         );
         foreach (var stray in strays)
         {
-            await differences.AddAsync($"{node.Id} has {stray}, which is placed elsewhere or nowhere", [Remove(node, stray)], ct);
+            await differences.AddLeftoverAsync($"{node.Id} has {stray}, which is placed elsewhere or nowhere", Remove(node, stray), ct);
         }
     }
 

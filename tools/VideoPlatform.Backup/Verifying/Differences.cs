@@ -7,8 +7,10 @@ namespace VideoPlatform.Backup.Verifying;
 internal sealed record Repair(string What, Func<CancellationToken, Task<bool>> RunAsync);
 
 /// <summary>Names differences, and repairs them if that was asked for.</summary>
-internal sealed class Differences(TextWriter output, bool repairs)
+/// <param name="expectsLeftovers">After a restore, the stores still have the files of the databases that were replaced.</param>
+internal sealed class Differences(TextWriter output, bool repairs, bool expectsLeftovers = false)
 {
+    private int _leftovers;
     private int _found;
     private int _repaired;
 
@@ -45,9 +47,21 @@ internal sealed class Differences(TextWriter output, bool repairs)
         await output.WriteLineAsync($"{what}. It was not repaired.");
     }
 
+    /// <summary>For a file that nothing needs.</summary>
+    public Task AddLeftoverAsync(string what, Repair removal, CancellationToken ct)
+    {
+        Interlocked.Increment(ref _leftovers);
+        return expectsLeftovers ? Task.CompletedTask : AddAsync(what, [removal], ct);
+    }
+
     /// <returns>The exit code.</returns>
     public async Task<int> EndAsync(string compared)
     {
+        if (expectsLeftovers && _leftovers > 0)
+        {
+            await output.WriteLineAsync($"Files that only the replaced databases need: {_leftovers:N0}. verify --repair deletes them.");
+        }
+
         await output.WriteLineAsync(
             _found == 0 ? $"{compared}. There is no difference."
             : repairs ? $"{compared}. Differences: {_found:N0}; repaired: {_repaired:N0}."

@@ -229,7 +229,7 @@ internal sealed class ObjectComparison(PlatformStores stores, Differences differ
                 await stores.Objects.DeleteAsync([key], stop);
                 return true;
             });
-            await differences.AddAsync($"{key} is orphaned: {owner} does not exist or does not need it", [delete], ct);
+            await differences.AddLeftoverAsync($"{key} is orphaned: {owner} does not exist or does not need it", delete, ct);
         }
     }
 
@@ -256,7 +256,7 @@ internal sealed class ObjectComparison(PlatformStores stores, Differences differ
                 await stores.Objects.AbortUploadAsync(key, id, stop);
                 return true;
             });
-            await differences.AddAsync($"{key} has an unfinished upload that nothing continues", [abort], ct);
+            await differences.AddLeftoverAsync($"{key} has an unfinished upload that nothing continues", abort, ct);
         }
     }
 }

@@ -10,14 +10,17 @@ namespace VideoPlatform.Backup.Verifying;
 /// <param name="from">Backups from which lost objects can be restored.</param>
 internal sealed class PlatformCheck(PlatformStores stores, IBackupPlace? from, TextWriter output)
 {
-    public Task<int> RunAsync(BackupArguments line, CancellationToken ct) => RunAsync(line.Has("--content"), line.Has("--repair"), ct);
+    public Task<int> RunAsync(BackupArguments line, CancellationToken ct) =>
+        RunAsync(line.Has("--content"), new(output, line.Has("--repair")), ct);
+
+    public Task<int> AfterRestoreAsync(CancellationToken ct) =>
+        RunAsync(readsContent: false, new(output, repairs: false, expectsLeftovers: true), ct);
 
     /// <param name="readsContent">Whether objects are read and their digests compared, and not only their sizes.</param>
     /// <returns>The exit code.</returns>
-    public async Task<int> RunAsync(bool readsContent, bool repairs, CancellationToken ct)
+    private async Task<int> RunAsync(bool readsContent, Differences differences, CancellationToken ct)
     {
         await using var hold = await PointInTime.HoldAsync(stores, ct);
-        Differences differences = new(output, repairs);
         var restorer = from is null ? null : new FileRestorer(stores, from);
         var objects = await new ObjectComparison(stores, differences, readsContent, restorer).RunAsync(ct);
         var chunks = await new ChunkComparison(stores, differences, restorer).RunAsync(ct);
