@@ -110,6 +110,20 @@ public sealed class ChannelTests(LiveFixture live) : IClassFixture<LiveFixture>
     }
 
     [Fact]
+    public async Task Without_a_zone_only_a_later_broadcast_of_the_day_has_the_time_in_its_title()
+    {
+        var owner = await TargetOwner.OfChannelAsync(live.Host, """{"title":"Sunday"}""");
+        var first = (await live.Host.Get<StreamStore>().FindAsync((await BeginAsync(owner))!, Ct))!;
+        // An hour ahead, so that midnight cannot come between the two.
+        const string End = "update streams set status = 'COMPLETE', live_at = now(), accepted_at = now() + interval '1 h' where id = $1";
+        await live.Store.ExecuteAsync(End, first.Id);
+        var second = (await live.Host.Get<StreamStore>().FindAsync((await BeginAsync(owner))!, Ct))!;
+
+        Assert.Equal($"Sunday, {first.AcceptedAt:yyyy-MM-dd}", first.Title);
+        Assert.Equal($"Sunday, {second.AcceptedAt:yyyy-MM-dd HH:mm} UTC", second.Title);
+    }
+
+    [Fact]
     public async Task An_abandoned_broadcast_frees_its_slot_and_a_takedown_ends_the_key()
     {
         var owner = await TargetOwner.OfChannelAsync(live.Host);

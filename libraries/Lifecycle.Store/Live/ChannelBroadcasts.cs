@@ -27,9 +27,15 @@ public sealed class ChannelBroadcasts(
                 return running;
             }
 
+            // Without a time zone, only the day's later broadcasts need the time to tell them apart.
             var when = await transaction.Connection.ScalarAsync<string>(
-                "select coalesce(to_char(now() at time zone $1::text, 'YYYY-MM-DD HH24:MI'), (now() at time zone 'UTC')::date::text)",
-                [channel.Settings.TimeZone],
+                """
+                select coalesce(to_char(now() at time zone $1::text, 'YYYY-MM-DD HH24:MI'), to_char(now() at time zone 'UTC', case
+                    when exists (select from streams where channel_id = $2 and accepted_at >= date_trunc('day', now(), 'UTC')
+                        and live_at is not null and title not like '% (rehearsal)')
+                    then 'YYYY-MM-DD HH24:MI "UTC"' else 'YYYY-MM-DD' end))
+                """,
+                [channel.Settings.TimeZone, channelId],
                 ct
             );
             var request = RequestOf(channel, await transaction.NowAsync(ct), when!);
