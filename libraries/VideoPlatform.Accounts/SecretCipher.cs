@@ -1,5 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
+using Npgsql;
+using VideoPlatform.Data;
 
 namespace VideoPlatform.Accounts;
 
@@ -9,9 +11,6 @@ public abstract class SecretCipher(byte[][] keys)
 {
     private const int NonceBytes = 12;
     private const int TagBytes = 16;
-
-    /// <summary>Whether stored secrets can be encrypted under an older <c>Accounts:Secret</c>.</summary>
-    public bool AreRenewed => keys.Length > 1;
 
     public byte[] Encrypt(Guid id, string secret)
     {
@@ -43,10 +42,31 @@ public abstract class SecretCipher(byte[][] keys)
         return null;
     }
 
-    /// <returns>The secret encrypted under the current <c>Accounts:Secret</c>, or <see langword="null"/> if it already is, or cannot be
-    /// read.</returns>
-    public byte[]? Renew(Guid id, ReadOnlySpan<byte> stored) =>
-        Decrypt(keys[0], id, stored) is null && Decrypt(id, stored) is { } secret ? Encrypt(id, secret) : null;
+    /// <summary>While <c>Accounts:Secret</c> is being replaced, encrypts a column again, so that the old one is no longer needed.</summary>
+    /// <returns>How many secrets it has renewed.</returns>
+    public async Task<int> RenewAsync(NpgsqlDataSource database, string table, string idColumn, string column, CancellationToken ct)
+    {
+        var (read, count) = ($"select {idColumn}, {column} from {table} where {idColumn} > $1 order by {idColumn} limit 1000", 0);
+        var replace = $"update {table} set {column} = $3 where {idColumn} = $1 and {column} = $2"; // unless it has changed meanwhile
+        for (
+            var after = Guid.Empty;
+            keys.Length > 1 && await database.ListAsync(read, [after], Row, ct) is [.., var last] rows;
+            after = last.Id
+        )
+        {
+            foreach (var (id, stored) in rows)
+            {
+                if (Decrypt(keys[0], id, stored) is null && Decrypt(id, stored) is { } secret)
+                {
+                    count += await database.ExecuteAsync(replace, [id, stored, Encrypt(id, secret)], ct);
+                }
+            }
+        }
+
+        return count;
+
+        static (Guid Id, byte[] Stored) Row(NpgsqlDataReader row) => (row.GetGuid(0), row.GetFieldValue<byte[]>(1));
+    }
 
     private static string? Decrypt(byte[] key, Guid id, ReadOnlySpan<byte> stored)
     {

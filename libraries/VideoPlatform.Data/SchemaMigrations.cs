@@ -98,8 +98,9 @@ public sealed partial class SchemaMigrations(NpgsqlDataSource database, ILogger<
             ct
         );
         var applied = await AppliedAsync(connection, ct);
-        await locks.TakeAsync(connection, Scripts().ExceptBy(applied.Keys, script => script.Name).Select(script => script.Sql), ct);
-        foreach (var (name, sql) in Scripts())
+        var all = Scripts().ToList();
+        await locks.TakeAsync(connection, all.ExceptBy(applied.Keys, script => script.Name).Select(script => script.Sql), ct);
+        foreach (var (name, sql) in all)
         {
             var checksum = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(sql)));
             if (applied.TryGetValue(name, out var known))

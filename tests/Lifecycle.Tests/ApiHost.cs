@@ -5,10 +5,12 @@ using Lifecycle.Store.Database;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Upload.Api;
 using VideoPlatform.Accounts;
+using VideoPlatform.Data;
 using VideoPlatform.Media.Ffmpeg;
 
 namespace Lifecycle.Tests;
@@ -94,6 +96,15 @@ public sealed class ApiHost : IAsyncDisposable
         {
             await app.DisposeAsync();
             throw;
+        }
+    }
+
+    /// <summary>Runs every periodic pass now, instead of waiting for its interval.</summary>
+    public async Task RunPassesAsync()
+    {
+        foreach (var service in Get<IEnumerable<IHostedService>>().OfType<IRepeatedPass>())
+        {
+            await service.PassAsync(Ct);
         }
     }
 

@@ -236,11 +236,7 @@ public sealed class LargeTablesTests(Servers servers)
     /// <summary>Runs every periodic pass of Upload.Api, and the statements of those of the workers and Live.Api.</summary>
     private static async Task RunPassesAsync(TestStore store, ApiHost host)
     {
-        foreach (var service in host.Get<IEnumerable<IHostedService>>().OfType<IRepeatedPass>())
-        {
-            await service.PassAsync(Ct);
-        }
-
+        await host.RunPassesAsync();
         await store.ExecuteAsync("update sweeps set due = due - interval '1 day'");
         await store.Get<ObjectCleanup>().PassAsync(Ct);
         await store.Get<StalledWorkRecovery>().PassAsync(Ct);

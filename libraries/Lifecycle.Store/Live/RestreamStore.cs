@@ -96,22 +96,6 @@ public sealed class RestreamStore(LifecycleDatabase database)
             ct
         );
 
-    public Task<List<StoredRestream>> ListKeysAsync(Guid after, CancellationToken ct) =>
-        database.Source.ListAsync(
-            "select id, url, encrypted_key from restream_targets where id > $1 order by id limit 1000",
-            [after],
-            StoredOf,
-            ct
-        );
-
-    /// <summary>Does nothing if the owner has changed the key meanwhile.</summary>
-    public Task ReplaceKeyAsync(StoredRestream target, byte[] encryptedKey, CancellationToken ct) =>
-        database.Source.ExecuteAsync(
-            "update restream_targets set encrypted_key = $3 where id = $1 and encrypted_key = $2",
-            [target.Id, target.EncryptedKey, encryptedKey],
-            ct
-        );
-
     private static RestreamTarget TargetOf(NpgsqlDataReader row) =>
         new(row.GetGuid(0), row.GetString(1), row.GetString(2), row.GetBoolean(3), row.GetString(4), row.GetNullable<string>(5));
 

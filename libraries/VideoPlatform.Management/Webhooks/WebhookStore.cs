@@ -106,20 +106,6 @@ public sealed class WebhookStore(LifecycleDatabase database, WebhookSignal signa
         return true;
     }
 
-    /// <summary>Reads encrypted secrets in the order of the webhooks' ids.</summary>
-    /// <param name="after">The last id of the previous batch.</param>
-    public Task<List<(Guid Id, byte[] Secret)>> ListSecretsAsync(Guid after, int most, CancellationToken ct) =>
-        database.Source.ListAsync(
-            "select id, secret from webhooks where id > $1 order by id limit $2",
-            [after, most],
-            row => (row.GetGuid(0), row.GetFieldValue<byte[]>(1)),
-            ct
-        );
-
-    /// <summary>Replaces an encrypted secret, unless it has changed since it was read.</summary>
-    public Task ReplaceSecretAsync(Guid id, byte[] secret, byte[] replacement, CancellationToken ct) =>
-        database.Source.ExecuteAsync("update webhooks set secret = $3 where id = $1 and secret = $2", [id, secret, replacement], ct);
-
     private static string Text(IReadOnlyDictionary<string, bool> events) =>
         JsonSerializer.Serialize(events, WebhookJson.Default.IReadOnlyDictionaryStringBoolean);
 

@@ -271,7 +271,8 @@ public sealed class SecondFactorTests(SharedStore shared, TokenIssuer provider) 
         var before = await StoredAsync();
 
         await using var both = await ApiHost.StartAsync(shared.Store, ("Accounts:Secret", $"{Next}|{ApiHost.Secret}"));
-        await Poll.UntilAsync(StoredAsync, stored => stored != before, Timely.Within(30), "the renewed secret");
+        await both.RunPassesAsync();
+        Assert.NotEqual(before, await StoredAsync());
 
         await replaced.Http.ExpectAsync(Login, With(email, await app.NextAsync()), "200");
 

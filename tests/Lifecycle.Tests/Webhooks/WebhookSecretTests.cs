@@ -1,3 +1,4 @@
+using Lifecycle.Store.Database;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using VideoPlatform.Accounts;
@@ -31,7 +32,9 @@ public sealed class WebhookSecretTests(SharedStore shared) : IClassFixture<Share
         Assert.Null(renewed.Decrypt(id, await StoredAsync(id)));
         Assert.Equal("its own", both.Decrypt(id, await StoredAsync(id)));
 
-        await new WebhookSecretRenewal(webhooks, both, NullLogger<WebhookSecretRenewal>.Instance).PassAsync(Ct);
+        await new WebhookSecretRenewal(shared.Store.Get<LifecycleDatabase>(), both, NullLogger<WebhookSecretRenewal>.Instance).PassAsync(
+            Ct
+        );
         Assert.Equal("its own", renewed.Decrypt(id, await StoredAsync(id)));
     }
 

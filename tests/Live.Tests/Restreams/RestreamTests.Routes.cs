@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text;
+using Lifecycle.Store.Database;
 using Lifecycle.Store.Live;
 using Live.Api.Restreaming;
 using Microsoft.Extensions.Options;
@@ -80,7 +81,8 @@ public sealed partial class RestreamTests
         await owner.UntilAsync($"{id}", "\"idle\"");
 
         Task<byte[]> StoredAsync() => live.Store.ScalarAsync<byte[]>("select encrypted_key from restream_targets where id = $1", id);
-        RestreamKeys KeysOf(string secret) => new(live.Host.Get<RestreamStore>(), Options.Create(new AccountOptions { Secret = secret }));
+        RestreamKeys KeysOf(string secret) =>
+            new(live.Host.Get<LifecycleDatabase>(), Options.Create(new AccountOptions { Secret = secret }));
     }
 
     private async Task<string> OrdersAsync(string streamId, IngestCredential credential)

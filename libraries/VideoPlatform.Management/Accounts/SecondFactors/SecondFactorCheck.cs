@@ -2,7 +2,11 @@ using Lifecycle.Store.Limiting;
 
 namespace VideoPlatform.Management.Accounts.SecondFactors;
 
-internal sealed class TotpSecrets(IOptions<AccountOptions> options) : SecretCipher(options.Value.KeysFor("totp-secret"));
+internal sealed class TotpSecrets(LifecycleDatabase database, IOptions<AccountOptions> options)
+    : SecretCipher(options.Value.KeysFor("totp-secret"))
+{
+    public Task RenewAllAsync(CancellationToken ct) => RenewAsync(database.Source, "second_factors", "user_id", "secret", ct);
+}
 
 /// <summary>Decides whether a sign-in needs a code, and checks it (ADR 91).</summary>
 internal sealed class SecondFactorCheck(
@@ -75,20 +79,5 @@ internal sealed class SecondFactorCheck(
 
         await buckets.ReturnAsync(bucket, _guesses, ct);
         return (null, true);
-    }
-
-    /// <summary>While <c>Accounts:Secret</c> is being replaced, encrypts the secrets under the new one.</summary>
-    public async Task RenewAsync(CancellationToken ct)
-    {
-        for (var after = Guid.Empty; secrets.AreRenewed && await store.ListAsync(after, ct) is [.., var last] factors; after = last.UserId)
-        {
-            foreach (var factor in factors)
-            {
-                if (secrets.Renew(factor.UserId, factor.Secret) is { } renewed)
-                {
-                    await store.ReplaceSecretAsync(factor, renewed, ct);
-                }
-            }
-        }
     }
 }

@@ -29,9 +29,6 @@ internal sealed class SecondFactorStore(LifecycleDatabase database)
     public Task<SecondFactor?> FindAsync(Guid userId, CancellationToken ct) =>
         database.Source.FirstAsync($"{Select} where user_id = $1", [userId], Map, ct);
 
-    public Task<List<SecondFactor>> ListAsync(Guid after, CancellationToken ct) =>
-        database.Source.ListAsync($"{Select} where user_id > $1 order by user_id limit 1000", [after], Map, ct);
-
     public Task<List<Guid>> WhichHaveAsync(Guid[] userIds, CancellationToken ct) =>
         database.Source.ListAsync("select user_id from second_factors where user_id = any($1)", [userIds], row => row.GetGuid(0), ct);
 
@@ -133,13 +130,6 @@ internal sealed class SecondFactorStore(LifecycleDatabase database)
             delete from second_factors where user_id = $1
             """,
             [userId, change == Reset],
-            ct
-        );
-
-    public Task ReplaceSecretAsync(SecondFactor factor, byte[] secret, CancellationToken ct) =>
-        database.Source.ExecuteAsync(
-            "update second_factors set secret = $3 where user_id = $1 and id = $2",
-            [factor.UserId, factor.Id, secret],
             ct
         );
 

@@ -26,8 +26,8 @@ internal static class TotpRoutes
             .AddPeriodicService<SecondFactorMailer>("cleanup of unsent mails", TimeSpan.FromHours(1), (mailer, ct) =>
                 mailer.DeleteOldAsync(ct)
             )
-            .AddPeriodicService<SecondFactorCheck>("renewal of second factors", TimeSpan.FromMinutes(1), (check, ct) =>
-                check.RenewAsync(ct)
+            .AddPeriodicService<TotpSecrets>("renewal of second factors", TimeSpan.FromMinutes(1), (secrets, ct) =>
+                secrets.RenewAllAsync(ct)
             );
     }
 

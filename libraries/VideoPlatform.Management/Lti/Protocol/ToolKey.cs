@@ -6,7 +6,7 @@ using Microsoft.IdentityModel.Tokens;
 namespace VideoPlatform.Management.Lti.Protocol;
 
 /// <summary>Signs the tool's messages. The key is made at its first use, and again if <c>Accounts:Secret</c> cannot decrypt it.</summary>
-internal sealed class ToolKey(LtiKeyStore store, IOptions<AccountOptions> options, TimeProvider time)
+internal sealed class ToolKey(LtiKeyStore store, LifecycleDatabase database, IOptions<AccountOptions> options, TimeProvider time)
     : SecretCipher(options.Value.KeysFor("lti-key"))
 {
     private const int Bits = 2048;
@@ -43,14 +43,7 @@ internal sealed class ToolKey(LtiKeyStore store, IOptions<AccountOptions> option
         return rsa.ExportSubjectPublicKeyInfoPem();
     }
 
-    /// <summary>Encrypts the key again while <c>Accounts:Secret</c> is being replaced.</summary>
-    public async Task RenewAsync(CancellationToken ct)
-    {
-        if (AreRenewed && await store.FindAsync(ct) is { } stored && Renew(stored.Id, stored.Encrypted) is { } renewed)
-        {
-            await store.ReplaceAsync(stored, stored with { Encrypted = renewed }, ct);
-        }
-    }
+    public Task RenewAsync(CancellationToken ct) => RenewAsync(database.Source, "lti_key", "id", "private_key", ct);
 
     private RsaSecurityKey? Open(StoredLtiKey? stored)
     {
