@@ -89,9 +89,11 @@ public sealed class ComponentTests : BunitContext
     [InlineData(0.05, null, "No problems", "since it connected")]
     [InlineData(-1.5, null, "−1.5 s since it connected", "Nothing has arrived")]
     [InlineData(0, "The sound has stopped.", "The sound has stopped.", "No problems")]
-    public void The_health_of_an_input_names_only_what_matters(double drift, string? problem, string shown, string hidden)
+    [InlineData(0, null, "The input is interrupted.", "No problems", 13)]
+    public void The_health_of_an_input_names_only_what_matters(double drift, string? problem, string shown, string hidden, int pause = 0)
     {
-        LiveIngest ingest = new(null, null, null, new(null, null, drift, problem is null ? [] : [new(problem, _noon)]), _noon);
+        var lastSegment = TimeProvider.System.GetUtcNow().AddSeconds(pause > 0 ? -pause : 60);
+        LiveIngest ingest = new(null, null, null, new(null, null, drift, problem is null ? [] : [new(problem, _noon)]), lastSegment);
         var text = string.Concat(Render<InputHealth>(component => component.Add(p => p.Of, ingest)).Nodes.Select(node => node.TextContent));
         Assert.Contains(shown, text, StringComparison.Ordinal);
         Assert.DoesNotContain(hidden, text, StringComparison.Ordinal);

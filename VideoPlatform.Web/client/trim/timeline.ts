@@ -56,7 +56,8 @@ export function timeline({ root, draft, playhead, view, signal }: Editing): void
 
   function drawView(): void {
     const ticks = view.ticks(strip.clientWidth / tickPixels).map(time => {
-      const tick = make('span', '', shortTimeOf(time));
+      const hasRoom = (1 - view.shareOf(time)) * strip.clientWidth >= tickPixels * 0.6;
+      const tick = make('span', '', hasRoom ? shortTimeOf(time) : '');
       tick.style.left = `${100 * view.shareOf(time)}%`;
       return tick;
     });

@@ -6,6 +6,8 @@ namespace EndToEnd.Tests.Browser.Recorder;
 /// <summary>What viewers get of a recording of the <see cref="Classroom"/>, decoded from its HLS.</summary>
 internal sealed class Lesson
 {
+    private const double MaxOffsetSeconds = 0.08;
+
     /// <summary>Frames are sampled this often, so that their times need not be read.</summary>
     private const int SamplesPerSecond = 200;
 
@@ -97,7 +99,10 @@ internal sealed class Lesson
     {
         var offsets = Offsets;
         Assert.True(offsets.Count >= Seconds * 0.98 - 2, $"Beeps are missing. {this}");
-        Assert.True(MediansOfThree(offsets[fromBeep..]).All(offset => Math.Abs(offset) <= 0.08), $"The audio is out of step. {this}");
+        Assert.True(
+            MediansOfThree(offsets[fromBeep..]).All(offset => Math.Abs(offset) <= MaxOffsetSeconds),
+            $"The audio is out of step. {this}"
+        );
     }
 
     public override string ToString()
@@ -107,10 +112,10 @@ internal sealed class Lesson
         return $"{Seconds:F2} s, {_frames.Count} frames, longest {Steps.Select(step => step.Passed).DefaultIfEmpty().Max():F2} s, "
             + $"jumps [{string.Join(' ', Jumps.Select(jump => $"{jump:F2}"))}], {offsets.Count} beeps, audio late by "
             + $"{1000 * medians.Min():F0} to {1000 * medians.Max():F0} ms (single beeps {1000 * offsets.DefaultIfEmpty().Min():F0} to "
-            + $"{1000 * offsets.DefaultIfEmpty().Max():F0}, at the end {1000 * medians[^1]:F0}); beeps beyond 80 ms: "
+            + $"{1000 * offsets.DefaultIfEmpty().Max():F0}, at the end {1000 * medians[^1]:F0}); beeps beyond {1000 * MaxOffsetSeconds} ms: "
             + string.Join(", ", offsets.Index().Where(IsOff).Take(40).Select(each => $"#{each.Index} {1000 * each.Item:F0}"));
 
-        static bool IsOff((int Index, double Item) offset) => Math.Abs(offset.Item) > 0.08;
+        static bool IsOff((int Index, double Item) offset) => Math.Abs(offset.Item) > MaxOffsetSeconds;
     }
 
     private static double Median(List<double> values) => values.Order().ElementAt(values.Count / 2);
