@@ -2,14 +2,23 @@ using System.Security.Cryptography;
 using Amazon.S3;
 using Lifecycle.Store.Objects;
 using Microsoft.AspNetCore.Http.Features;
+using Microsoft.Extensions.Caching.Memory;
 
 namespace Upload.Api.Uploads.Sessions;
 
 /// <summary>
 /// Receives one part. The whole part is read and checked before it is sent to S3, so that an invalid part replaces nothing.
 /// </summary>
-internal sealed class PartReceiver(UploadSessions sessions, ObjectStore objects, FaultPoints faults)
+internal sealed class PartReceiver(UploadSessions sessions, ObjectStore objects, FaultPoints faults) : IDisposable
 {
+    /// <summary>
+    /// Uploads of which a part's ETag in S3 has proved to be its MD5. Their other parts need not be hashed twice. That depends on the
+    /// encryption, which is fixed when an upload begins.
+    /// </summary>
+    private readonly MemoryCache _hashedByStore = new(new MemoryCacheOptions { SizeLimit = 1000 });
+
+    public void Dispose() => _hashedByStore.Dispose();
+
     public async Task<IResult> ReceiveAsync(HttpContext context, UploadSession session, int number, CancellationToken ct)
     {
         var request = context.Request;
@@ -28,7 +37,7 @@ internal sealed class PartReceiver(UploadSessions sessions, ObjectStore objects,
 
         // Kestrel counts chunked framing as body, so the size is checked here.
         context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = null;
-        using RunningDigests digests = new(sent, HashAlgorithmName.MD5);
+        using RunningDigests digests = new(sent, _hashedByStore.TryGetValue(session.Id, out _) ? [] : [HashAlgorithmName.MD5]);
         using PartBody body = new(bytes);
         Stream source = new PartStream(request.Body);
         source = new HashingStream(number == 1 ? new MediaStream(source) : source, digests);
@@ -46,7 +55,7 @@ internal sealed class PartReceiver(UploadSessions sessions, ObjectStore objects,
         }
 
         return digests.Match(sent)
-            ? await StoreAsync(context.Response, session, number, body, Convert.ToHexStringLower(digests.Of(HashAlgorithmName.MD5)), ct)
+            ? await StoreAsync(context.Response, session, number, body, digests.Find(HashAlgorithmName.MD5), ct)
             : Problems.DigestMismatch.ToResult();
     }
 
@@ -55,17 +64,24 @@ internal sealed class PartReceiver(UploadSessions sessions, ObjectStore objects,
         UploadSession session,
         int number,
         PartBody body,
-        string etag,
+        byte[]? md5,
         CancellationToken ct
     )
     {
+        UploadedPart stored;
         try
         {
-            await objects.PutPartAsync(session.SourceKey, session.S3UploadId!, number, body.Open(), body.Length, ct);
+            stored = await objects.PutPartAsync(session.SourceKey, session.S3UploadId!, number, body.Open(), body.Length, ct);
         }
         catch (AmazonS3Exception exception) when (exception.ErrorCode == "NoSuchUpload")
         {
             return Problems.UnknownUpload.ToResult(); // aborted or completed meanwhile
+        }
+
+        var etag = md5 is null ? stored.ETag.Trim('"') : Convert.ToHexStringLower(md5);
+        if (md5 is not null && stored.ETag == $"\"{etag}\"")
+        {
+            _hashedByStore.Set(session.Id, true, new MemoryCacheEntryOptions { Size = 1, SlidingExpiration = TimeSpan.FromMinutes(10) });
         }
 
         await faults.PassAsync(FaultPoint.SessionPartStored, CancellationToken.None);
