@@ -143,7 +143,7 @@ up() {
     { grep -vE 'name .* already in use|no such (volume|network)| ((Creat|Start)(ing|ed)|Recreated?|Running) *$' >&2 || true; }
 }
 
-remove() { $ENGINE stop -t 30 "$@" > /dev/null && $ENGINE rm "$@" > /dev/null; }
+remove() { $ENGINE stop -t "${grace:-30}" "$@" > /dev/null && $ENGINE rm "$@" > /dev/null; }
 
 # Creates the containers that a service lacks, and waits until these are ready. Older ones may never be, if their password was replaced.
 start_missing() {
