@@ -22,21 +22,24 @@ public sealed partial class ComposeStack : IAsyncLifetime
 
     public Uri SmartClient => new($"http://127.0.0.1:{_ports["SMART_CLIENT_PORT"]}");
 
-    public async ValueTask InitializeAsync()
+    public ValueTask InitializeAsync() => new(InstallAsync(release: null));
+
+    /// <param name="release">The commit of an earlier release, which is also the tag of its images.</param>
+    public async Task InstallAsync(string? release)
     {
+        await RunAsync($"[[ -n ${{REUSE_IMAGES:-}} ]] || VERSION=test '{Repository.PathOf("deploy/build")}'");
         await RunAsync(
             $"""
-            mkdir deploy
-            tar -C '{Repository.PathOf("deploy")}' -c --exclude .env --exclude private . | tar -C deploy -x
+            {Unpack(release)}
             printf '%s\n' webhooks__allowPrivateTargets=true quota__defaultDailyLimit=10000 ratelimit__requestsPerSecond=1000 \
-              Worker__LivePixelsPerSecond=20000000 >> deploy/settings.env
+              Worker__LivePixelsPerSecond=20000000 > deploy/settings.env
             """
         );
         await File.WriteAllLinesAsync(
             Path.Combine(_folder.FullName, "deploy/.env"),
             [
                 $"COMPOSE_PROJECT_NAME=test{Random.Shared.Next()}",
-                "VERSION=test",
+                $"VERSION={release ?? "test"}",
                 "REGISTRATION=open",
                 "CHUNK_STORE=true",
                 "PROCESSING_WORKER_REPLICAS=2",
@@ -48,8 +51,11 @@ public sealed partial class ComposeStack : IAsyncLifetime
             ],
             Ct
         );
-        await RunAsync($"[[ -n ${{REUSE_IMAGES:-}} ]] || VERSION=test '{Repository.PathOf("deploy/build")}'; deploy/start 127.0.0.1");
+        await RunAsync("deploy/start 127.0.0.1");
     }
+
+    /// <summary>Puts the scripts of an earlier release, or of this checkout, over those that are there. No container changes yet.</summary>
+    public Task UnpackAsync(string? release) => RunAsync($"{Unpack(release)}; (cd deploy && put VERSION {release ?? "test"})");
 
     /// <summary>
     /// Runs shell commands above deploy/. They can use the functions of deploy/common.sh, and <c>beside NAME ARGUMENT ...</c>, which
@@ -93,6 +99,10 @@ public sealed partial class ComposeStack : IAsyncLifetime
         await RemoveAsync();
         _folder.Delete(recursive: true);
     }
+
+    private static string Unpack(string? release) =>
+        (release is null ? $"tar -C '{Repository.Root}' -c deploy" : $"git -C '{Repository.Root}' archive {release} deploy")
+        + " | tar -x --exclude .env --exclude private --exclude settings.env";
 
     [GeneratedRegex(@"(?<=\$\{)\w+_PORT", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex PortVariable();

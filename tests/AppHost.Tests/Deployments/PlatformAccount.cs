@@ -44,6 +44,32 @@ internal sealed class PlatformAccount : IDisposable
     /// <summary>Uploads a video to the chunk store, and waits until its chunks are on the nodes.</summary>
     public async Task<Guid> UploadChunksAsync(byte[] file) => (await Http.UploadChunksAsync(file)).Video;
 
+    /// <summary>Begins an upload of unknown length, which release 1.0.0 would misread. It has to wait until no such service runs.</summary>
+    public async Task UseFormat5Async()
+    {
+        await Poll.UntilAsync(
+            async () =>
+            {
+                using var answer = await Http.SendAsync(
+                    HttpMethod.Post,
+                    "/files",
+                    ("Tus-Resumable", "1.0.0"),
+                    ("Upload-Defer-Length", "1")
+                );
+                return answer.StatusCode;
+            },
+            status => status == HttpStatusCode.Created,
+            Smoke.Within,
+            "an upload of unknown length"
+        );
+        await Poll.UntilAsync(
+            () => Http.GetStringAsync("/health", Ct),
+            health => health.Contains("\"data_format\":5", StringComparison.Ordinal),
+            Smoke.Within,
+            "format 5"
+        );
+    }
+
     /// <summary>Uploads a video. Throws if the platform does not acknowledge it.</summary>
     public async Task<Guid> UploadAsync(HttpContent file)
     {

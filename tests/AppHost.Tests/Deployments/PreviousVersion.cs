@@ -54,14 +54,21 @@ internal sealed class PreviousVersion : IDisposable
     public string ProgramOf(string project) => Path.Combine(_folder, "artifacts", "bin", project, "release", project);
 
     /// <summary>Builds the version to upgrade from.</summary>
-    public static async Task<PreviousVersion> BuildAsync()
+    public static async Task<PreviousVersion> BuildAsync() => await BuildAsync(await NameAsync());
+
+    /// <summary>Builds the images of the version to upgrade from, unless the engine has them. Returns their tag, which is its commit.</summary>
+    public static async Task<string> BuildImagesAsync()
     {
-        var tags = await RunAsync(Repository.Root, "git", "tag", "--merged", "HEAD^", "--sort=-v:refname", "--list", "v*");
-        return await BuildAsync(
-            Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } given ? given
-            : tags.Split('\n')[0] is { Length: > 0 } tag ? tag
-            : FirstRolling
-        );
+        const string Build = """
+            $ENGINE image inspect localhost/videoplatform/backup:$0 &> /dev/null && exit
+            folder=$(mktemp -d)
+            trap 'rm -rf "$folder"' EXIT
+            git archive $0 | tar -x -C "$folder"
+            (cd "$folder" && scripts/setup && VERSION=$0 deploy/build)
+            """;
+        var commit = (await RunAsync(Repository.Root, "git", "rev-parse", "--short=8", $"{await NameAsync()}^{{commit}}")).Trim();
+        await Scripts.RunAsync(Repository.Root, "bash", ["-euo", "pipefail", "-c", Build, commit], TimeSpan.FromMinutes(20));
+        return commit;
     }
 
     /// <summary>Checks a commit or tag out and builds it, which takes a few minutes the first time.</summary>
@@ -107,6 +114,14 @@ internal sealed class PreviousVersion : IDisposable
     }
 
     public void Dispose() => _lock.Dispose();
+
+    private static async Task<string> NameAsync()
+    {
+        var tags = await RunAsync(Repository.Root, "git", "tag", "--merged", "HEAD^", "--sort=-v:refname", "--list", "v*");
+        return Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } given ? given
+            : tags.Split('\n')[0] is { Length: > 0 } tag ? tag
+            : FirstRolling;
+    }
 
     private async Task PrepareAsync(string commit)
     {

@@ -14,8 +14,8 @@ public sealed class FreshServerTests
             PATH=$PWD/tests/AppHost.Tests/Installation:$PATH
             trap 'server down' EXIT
             server up
-            trial "${RELEASE_FILES:-artifacts/releases/0.0.0-test}" unpack install use_in_2_gib back_up lose_data restore \
-              add_chunk_store upload_chunks
+            trial "${RELEASE_FILES:-artifacts/releases/0.0.0-test}" unpack install use_in_2_gib find_slide back_up lose_data \
+              restore add_chunk_store upload_chunks
             """;
 
         var output = await Scripts.RunAsync(Repository.Root, "bash", ["-euc", Script], TimeSpan.FromMinutes(40));
