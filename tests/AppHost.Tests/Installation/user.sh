@@ -48,7 +48,7 @@ upload() { # SIZE SECONDS
 
 find_slide() {
   local video slides
-  ffmpeg -nostdin -v error -f lavfi -i color=white:s=1280x720:d=30:r=10 -f lavfi -i sine=d=30 -c:v libx264 -preset ultrafast -y -vf \
+  ffmpeg -nostdin -v error -f lavfi -i color=white:s=1280x720:d=30 -f lavfi -i sine=d=30 -c:v libx264 -preset ultrafast -y -vf \
     "drawtext=text=Osmosis:enable='lt(t,15)':x=99:y=99:fontsize=60,drawtext=text=Photosynthesis:enable='gte(t,15)':x=99:y=99:fontsize=60" clip.mp4
   video=$(request /upload -F file=@clip.mp4 | jq -er .videoId | tee -a videos)
   slides=/api/v1/videos/$video/slides
