@@ -13,7 +13,7 @@ public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
         await using var worker = WorkerProcess.Start(Store);
         await EncodingAsync(id);
 
-        var push = Ingest.Push(id, await LiveSources.PushAsync("25", 21));
+        var push = Ingest.Push(id, await LiveSources.PushAsync("25", 11));
         await Store.ReadyAsync(id, Patience);
         Assert.InRange(
             (TimeProvider.System.GetUtcNow() - (await Store.SegmentsAsync(id))[0].At).TotalSeconds,
@@ -43,13 +43,13 @@ public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
         }
 
         var picture = await Store.JoinAsync(id, 1, "180p");
-        Assert.InRange(await LiveFiles.DecodeAsync(picture), (21 * 25) - 2, (21 * 25) + 2);
+        Assert.InRange(await LiveFiles.DecodeAsync(picture), (11 * 25) - 2, (11 * 25) + 2);
         Assert.InRange(
             await LiveFiles.DecodeAsync(await Store.JoinAsync(id, 1, "audio")),
-            (int)(20.8 * 48_000 / 1024),
-            (int)(21.3 * 48_000 / 1024)
+            (int)(10.8 * 48_000 / 1024),
+            (int)(11.3 * 48_000 / 1024)
         );
-        Assert.InRange(await RecordedSecondsAsync(id), 20.5, 21.5);
+        Assert.InRange(await RecordedSecondsAsync(id), 10.5, 11.5);
         Assert.Equal("A match.ts", await Store.ScalarAsync<string>("select file_name from videos"));
         Assert.Equal("A match", await Store.ScalarAsync<string>("select title from videos"));
     }
