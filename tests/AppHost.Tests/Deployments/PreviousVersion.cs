@@ -56,7 +56,7 @@ internal sealed class PreviousVersion : IDisposable
     /// <summary>Builds the version to upgrade from.</summary>
     public static async Task<PreviousVersion> BuildAsync() => await BuildAsync(await NameAsync());
 
-    /// <summary>Builds the images of the version to upgrade from, unless the engine has them. Returns their tag, which is its commit.</summary>
+    /// <summary>Builds the images of the version to upgrade from, unless the engine has them. Returns their tag.</summary>
     public static async Task<string> BuildImagesAsync()
     {
         const string Build = """

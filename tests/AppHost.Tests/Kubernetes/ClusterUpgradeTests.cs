@@ -20,7 +20,8 @@ public sealed class ClusterUpgradeTests(ITestOutputHelper output)
             cluster load $(podman images --format '{{.Repository}}:{{.Tag}}' | grep ':{{{release}}}$')
             chart=$(mktemp -d)
             git archive {{{release}}}:deploy/helm/videoplatform | tar -x -C $chart
-            helm install video $chart --values scripts/cluster/values.yaml --set images.tag={{{release}}} --wait --wait-for-jobs --timeout 15m
+            helm install video $chart --values scripts/cluster/values.yaml --set images.tag={{{release}}} \
+              --wait --wait-for-jobs --timeout 15m
             rm -r $chart
             """
         );

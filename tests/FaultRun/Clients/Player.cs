@@ -11,7 +11,7 @@ internal sealed class Player(Api api, History history, string folder)
     private readonly ConcurrentDictionary<(long Sequence, Uri Address), bool> _liveSegments = new();
     private readonly ConcurrentDictionary<string, int> _versions = new();
 
-    /// <summary>Makes <see cref="DecodeAsync"/> wait for this version or a later one, because caches can still have an earlier one.</summary>
+    /// <summary>Makes <see cref="DecodeAsync"/> wait for this version or a later one, because caches can have an earlier one.</summary>
     public void ExpectVersion(string video, int version) => _versions[video] = version;
 
     /// <summary>Loads every track of a READY video and decodes it.</summary>

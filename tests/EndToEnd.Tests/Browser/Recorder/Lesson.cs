@@ -112,7 +112,8 @@ internal sealed class Lesson
         return $"{Seconds:F2} s, {_frames.Count} frames, longest {Steps.Select(step => step.Passed).DefaultIfEmpty().Max():F2} s, "
             + $"jumps [{string.Join(' ', Jumps.Select(jump => $"{jump:F2}"))}], {offsets.Count} beeps, audio late by "
             + $"{1000 * medians.Min():F0} to {1000 * medians.Max():F0} ms (single beeps {1000 * offsets.DefaultIfEmpty().Min():F0} to "
-            + $"{1000 * offsets.DefaultIfEmpty().Max():F0}, at the end {1000 * medians[^1]:F0}); beeps beyond {1000 * MaxOffsetSeconds} ms: "
+            + $"{1000 * offsets.DefaultIfEmpty().Max():F0}, at the end {1000 * medians[^1]:F0}); "
+            + $"beeps beyond {1000 * MaxOffsetSeconds} ms: "
             + string.Join(", ", offsets.Index().Where(IsOff).Take(40).Select(each => $"#{each.Index} {1000 * each.Item:F0}"));
 
         static bool IsOff((int Index, double Item) offset) => Math.Abs(offset.Item) > MaxOffsetSeconds;
