@@ -21,7 +21,7 @@ const left = `drafts:${document.body.dataset.account}:${location.pathname}`;
 const fieldsOf = (form: HTMLFormElement) =>
   [...form.elements].filter((field): field is Field => field.matches('input:not([type=hidden], [type=file]), textarea, select'));
 const storedOf = (field: Field) => field.form?.elements.namedItem(`was.${field.name}`) as HTMLInputElement | null;
-const defaultOf = (field: HTMLSelectElement) => (field.querySelector<HTMLOptionElement>('[selected]') ?? field.options[0])?.value;
+const defaultOf = (field: HTMLSelectElement) => (field.querySelector<HTMLOptionElement>('[selected]') ?? field.options[0])?.value ?? '';
 const isChoice = (field: Field): field is HTMLInputElement & { type: 'radio' | 'checkbox' } => ['radio', 'checkbox'].includes(field.type);
 const draftOf = (field: Field) => (isChoice(field) && !field.checked ? '' : field.value);
 
@@ -130,7 +130,7 @@ async function guardTab(event: Event): Promise<void> {
 
 addEventListener('click', guardTab, { capture: true });
 document.addEventListener('input', ({ target }) => {
-  const { form } = target as Field;
+  const form = target instanceof HTMLFormElement ? target : (target as Field).form; // a script that sets fields tells their form
   if (form?.matches('[data-draft]')) keep(form);
 });
 document.addEventListener('formdata', event => {

@@ -93,6 +93,7 @@ public sealed class SchoolTests(Platform platform) : IAsyncDisposable
         await page.GetByLabel(De("Or an Excel or CSV file")).SetInputFilesAsync(Payload("klasse.csv", Encoding.Latin1.GetBytes(csv)));
         await admin.PressAsync(De("Check the list"));
         await Expect(page.Locator("[data-add-members] .roster")).ToContainTextAsync("Größe; eins");
+        await page.EvaluateAsync("dispatchEvent(new Event('refreshed'))"); // as every 15 s; the suggested columns must stay
         await InspectAsync(admin, "class-list");
         await admin.PressAsync(De("Add {0} person|Add {0} people", 2));
         var link = await page.GetByLabel(De("Copy link for {0}", _pupilEmail)).GetAttributeAsync("data-copy");
