@@ -25,8 +25,7 @@ public sealed record TrackLevels(string Name, bool IsDescription, double SoundSe
     [JsonIgnore]
     public bool Cancels => OppositeSeconds >= Math.Clamp(MinOppositePart * SoundSeconds, MinSeconds, LongSeconds);
 
-    internal bool IsSilentBeside(TrackLevels other) =>
-        other.SoundSeconds >= MinSeconds && SoundSeconds <= MaxSilentPart * other.SoundSeconds;
+    public bool IsSilentBeside(TrackLevels other) => other.SoundSeconds >= MinSeconds && SoundSeconds <= MaxSilentPart * other.SoundSeconds;
 
     /// <summary>Adds the next part of the same track.</summary>
     public TrackLevels Add(TrackLevels next) =>

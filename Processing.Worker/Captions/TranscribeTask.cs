@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Lifecycle.Contracts.Captions;
 using Lifecycle.Contracts.Media;
 using Lifecycle.Store.Captions;
@@ -22,13 +23,13 @@ internal sealed class TranscribeTask(
     public async Task<RunEnd> RunAsync(TaskContext context)
     {
         var (task, ct) = (context.Task, context.Stop);
-        if (await jobs.FindAsync(task.JobId, ct) is not { Catalogue.Audio: [var first, ..] tracks } work)
+        if (await jobs.FindAsync(task.JobId, ct) is not { Catalogue.Audio: [_, ..] } work)
         {
             return await outcomes.CompleteCaptionsAsync(task, ct);
         }
 
         var language = LanguageTags.PrimaryOf(work.Language);
-        var track = tracks.FirstOrDefault(each => LanguageTags.PrimaryOf(each.Language) == language) ?? first;
+        var track = TrackOf(work, language);
         var (shown, total) = (work.Range.InUnits(1000), TimesOf(track, track.Segments[^1]).End);
         // It begins again if an earlier part has returned.
         var start = shown.ToSource(0) < work.DoneFrom ? 0 : (int)Math.Max(0, shown.PositionOf(work.DoneUntil));
@@ -74,6 +75,16 @@ internal sealed class TranscribeTask(
         }
 
         return await outcomes.CompleteCaptionsAsync(task, ct);
+    }
+
+    /// <summary>Prefers a track with sound, then one in the language, then the default, which is the first.</summary>
+    private static AudioRendition TrackOf(CaptionWork work, string language)
+    {
+        var levels = JsonSerializer.Deserialize(work.Levels, MediaJson.Default.IReadOnlyListTrackLevels)!;
+        var silent = levels
+            .Where(each => levels.Any(other => !other.IsDescription && each.IsSilentBeside(other)))
+            .Select(each => each.Name);
+        return work.Catalogue.Audio.MinBy(track => (silent.Contains(track.Name), LanguageTags.PrimaryOf(track.Language) != language))!;
     }
 
     private async Task<SpeechAudio> ReadAsync(TaskContext context, AudioRendition track, int start, int end)

@@ -12,6 +12,7 @@ namespace Lifecycle.Store.Captions;
 /// <param name="Catalogue">Of the served version, like <paramref name="Range"/>.</param>
 /// <param name="DoneFrom">Where the first of those runs began.</param>
 /// <param name="IsUnasked">Whether the platform has started it, because the video had no captions.</param>
+/// <param name="Levels">The <see cref="TrackLevels"/> of the audio tracks, as JSON.</param>
 public sealed record CaptionWork(
     IReadOnlyList<Cue> Cues,
     int DoneUntil,
@@ -20,7 +21,8 @@ public sealed record CaptionWork(
     Catalogue Catalogue,
     SourceRange Range,
     int DoneFrom,
-    bool IsUnasked
+    bool IsUnasked,
+    string Levels
 );
 
 /// <summary>Creates the jobs that make caption tracks. They begin when the video is READY, and never change its state.</summary>
@@ -80,7 +82,7 @@ public sealed class CaptionJobs(LifecycleDatabase database)
         database.Source.FirstAsync(
             $"""
             select c.starts, c.ends, c.texts, c.done_until, c.language, c.subtitles::text, p.catalogue::text, {ServedRange.Columns},
-                c.done_from, c.is_unasked
+                c.done_from, c.is_unasked, coalesce(p.media ->> 'levels', '[]') as levels
             from caption_jobs c join videos v on v.id = c.video_id join video_versions p on p.video_id = v.id and p.version = v.version
             where c.job_id = $1 and (not c.is_unasked or {LacksCaptions})
             """,

@@ -197,12 +197,32 @@ public sealed class CaptionJobTests(TranscribingWorker worker) : IClassFixture<T
         Assert.Equal([0, 1, 2, 6, 7, 8, 9], (await _captions.FindAsync(video, "en", Ct))!.Cues.Select(cue => cue.Start / 1000));
     }
 
+    [Theory]
+    [Trait("Category", "Thorough")]
+    [InlineData("-map 0 -map 1 -metadata:s:a:1 language=eng")]
+    [InlineData("-map 1 -map 0")]
+    public async Task A_silent_track_is_not_transcribed_even_if_it_has_the_language_or_is_the_default(string tracks)
+    {
+        var inputs = Sources.Inputs(Tones(3), "aevalsrc=0:d=3");
+        var video = await worker.Store.UploadAsync(
+            await Sources.MakeAsync("silent", "mka", [.. inputs, .. $"{tracks} -c flac".Split(' ')])
+        );
+        await JobsAsync(video);
+
+        await _jobs.TranscribeAsync(video, "en", Ct);
+
+        Assert.Equal("completed completed", await JobsAsync(video));
+        Assert.Equal([0, 1, 2], (await _captions.FindAsync(video, "en", Ct))!.Cues.Select(cue => cue.Start / 1000));
+    }
+
     private Task PutAsync(Guid video) => _captions.PutAsync(video, "en", null, [new(0, 500, "Mine")], _ => true, CancellationToken.None);
 
     /// <summary>A tone begins 0.6 s after each whole second, and lasts into the next.</summary>
+    private static string Tones(int seconds) => $"aevalsrc='sin(3000*t)*gt(t,0.6)*lt(mod(t+0.4,1),0.6)/2':d={seconds}";
+
     private async Task<Guid> TonesAsync(int seconds)
     {
-        var tones = Sources.Inputs($"aevalsrc='sin(3000*t)*gt(t,0.6)*lt(mod(t+0.4,1),0.6)/2':d={seconds}");
+        var tones = Sources.Inputs(Tones(seconds));
         var video = await worker.Store.UploadAsync(await Sources.MakeAsync($"tones-{seconds}", "wav", tones));
         Assert.Equal("completed", await JobsAsync(video)); // without subtitles there is no second job
         return video;
