@@ -18,28 +18,27 @@ public sealed partial class TaskOutcomes
         double progress,
         CancellationToken ct
     ) =>
-        EndAsync(
+        EndPieceAsync(
             task,
-            async run =>
+            null,
+            progress,
+            async connection =>
             {
-                await WriteEndAsync(run, TaskTrigger.Preempted, TimeSpan.Zero, null, null, ct);
-                await run.Transaction.Connection.ExecuteAsync(
+                await connection.ExecuteAsync(
                     """
                     update caption_jobs set done_from = $2, starts = '{}', ends = '{}', texts = '{}' where job_id = $1 and done_until <> $2
                     """,
                     [task.JobId, piece.Start],
                     ct
                 );
-                await run.Transaction.Connection.ExecuteAsync(
+                await connection.ExecuteAsync(
                     """
-                    with shown as (update tasks set progress = $2 where job_id = $1)
-                    update caption_jobs set done_until = $3, starts = starts || $4, ends = ends || $5, texts = texts || $6, language = $7
+                    update caption_jobs set done_until = $2, starts = starts || $3, ends = ends || $4, texts = texts || $5, language = $6
                     where job_id = $1
                     """,
-                    [task.JobId, (float)progress, piece.End, .. CaptionRows.ArraysOf(cues), language],
+                    [task.JobId, piece.End, .. CaptionRows.ArraysOf(cues), language],
                     ct
                 );
-                await run.Transaction.PermitAsync(run.Job, 1, ct);
             },
             ct
         );

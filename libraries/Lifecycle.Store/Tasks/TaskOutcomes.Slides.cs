@@ -1,7 +1,6 @@
 using System.Globalization;
 using Lifecycle.Contracts.Slides;
 using Lifecycle.Store.Slides;
-using Lifecycle.Store.Transitions;
 
 namespace Lifecycle.Store.Tasks;
 
@@ -19,14 +18,12 @@ public sealed partial class TaskOutcomes
         double progress,
         CancellationToken ct
     ) =>
-        EndAsync(
+        EndPieceAsync(
             task,
-            async run =>
+            doneUntil.ToString(CultureInfo.InvariantCulture),
+            progress,
+            async connection =>
             {
-                var connection = run.Transaction.Connection;
-                await WriteEndAsync(run, TaskTrigger.Preempted, TimeSpan.Zero, doneUntil.ToString(CultureInfo.InvariantCulture), null, ct);
-                await connection.ExecuteAsync("update tasks set progress = $2 where id = $1", [task.TaskId, (float)progress], ct);
-
                 // A slide that was approved or removed meanwhile stays so.
                 const string Take = "delete from slides where id = $1 and not is_approved";
                 var isDecided = continued is not null && await connection.ExecuteAsync(Take, [continued], ct) == 0;
@@ -34,8 +31,6 @@ public sealed partial class TaskOutcomes
                 {
                     await SlideRows.InsertAsync(connection, task.VideoId, task.ReplacementKey ?? "", slide, ct);
                 }
-
-                await run.Transaction.PermitAsync(run.Job, 1, ct);
             },
             ct
         );

@@ -285,6 +285,27 @@ public sealed partial class TaskOutcomes(
         await transaction.PermitAsync(job, released, ct);
     }
 
+    /// <summary>Stores the result of one piece of a task, and releases the task for its next piece.</summary>
+    private Task<RunEnd> EndPieceAsync(
+        ClaimedTask task,
+        string? output,
+        double progress,
+        Func<NpgsqlConnection, Task> store,
+        CancellationToken ct
+    ) =>
+        EndAsync(
+            task,
+            async run =>
+            {
+                var connection = run.Transaction.Connection;
+                await WriteEndAsync(run, TaskTrigger.Preempted, TimeSpan.Zero, output, null, ct);
+                await connection.ExecuteAsync("update tasks set progress = $2 where id = $1", [task.TaskId, (float)progress], ct);
+                await store(connection);
+                await run.Transaction.PermitAsync(run.Job, 1, ct);
+            },
+            ct
+        );
+
     private async Task<RunEnd> EndJobAsync(ClaimedTask task, Func<LockedRun, Task> publish, CancellationToken ct)
     {
         var end = await EndAsync(
