@@ -31,7 +31,7 @@ public sealed record UserBody(
     bool? HasTotp
 )
 {
-    public static UserBody Of(User user, QuotaUse? use = null, SignInMethods? methods = null, bool hasTotp = false) =>
+    public static UserBody Of(User user, bool hasTotp, QuotaUse? use = null, SignInMethods? methods = null) =>
         new(
             user.Id,
             user.Email,
@@ -46,7 +46,7 @@ public sealed record UserBody(
             methods?.HasPassword,
             methods?.HasIdentity,
             user.HasLeft ? true : null,
-            hasTotp || methods?.HasTotp == true ? true : null
+            hasTotp ? true : null
         );
 }
 
@@ -144,7 +144,7 @@ internal static class UserRoutes
             user.Id
         );
         var guarded = await factors.WhichHaveAsync([.. shown.Select(user => user.Id)], ct);
-        UsersBody body = new([.. shown.Select(user => UserBody.Of(user, hasTotp: guarded.Contains(user.Id)))], next);
+        UsersBody body = new([.. shown.Select(user => UserBody.Of(user, guarded.Contains(user.Id)))], next);
         return PlainJson.Answer(body, AccountJson.Default.UsersBody);
     }
 
@@ -245,10 +245,7 @@ internal static class UserRoutes
         };
 
     internal static async Task<IResult> ShowAsync(Guid id, UserStore users, Quotas quotas, CancellationToken ct) =>
-        await users.FindAsync(id, ct) is { } user
-            ? PlainJson.Answer(
-                UserBody.Of(user, await quotas.UseAsync(id, ct), await users.FindMethodsAsync(id, ct)),
-                AccountJson.Default.UserBody
-            )
+        await users.FindAsync(id, ct) is { } user && await users.FindMethodsAsync(id, ct) is { } methods
+            ? PlainJson.Answer(UserBody.Of(user, methods.HasTotp, await quotas.UseAsync(id, ct), methods), AccountJson.Default.UserBody)
             : Problems.UnknownUser.ToResult();
 }
