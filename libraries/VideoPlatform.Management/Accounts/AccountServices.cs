@@ -20,6 +20,7 @@ internal static class AccountServices
             .AddAccountAuthentication()
             .AddSingleton<IPasswordHasher<User>, NormalizingHasher>()
             .AddSingleton<PasswordRules>()
+            .AddSingleton<GuessLimit>()
             .AddSingleton<PasswordCheck>()
             .AddSingleton<RegistrationGuard>()
             .AddSingleton<ClosedAccounts>()

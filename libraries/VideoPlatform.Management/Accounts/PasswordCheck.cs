@@ -1,24 +1,22 @@
 using System.Security.Cryptography;
 using System.Text;
 using Lifecycle.Contracts.Addresses;
-using Lifecycle.Store.Limiting;
 using Microsoft.AspNetCore.Identity;
 using VideoPlatform.Management.Accounts.SecondFactors;
+using VideoPlatform.Management.Limiting;
 
 namespace VideoPlatform.Management.Accounts;
 
 /// <summary>
 /// Checks an account's password, at login and before sensitive changes. Wrong passwords are limited per account, so that they cannot be
-/// tried from many client addresses. An attempt takes a token before the check, which bounds parallel attempts too, and returns it if the
-/// password was right. Addresses without an account also have a bucket, so the responses do not reveal which accounts exist.
+/// tried from many client addresses. Addresses without an account also have a bucket, so the responses do not reveal which accounts exist.
 /// </summary>
 internal sealed class PasswordCheck(
     UserStore users,
     IPasswordHasher<User> hasher,
     SecondFactorStore factors,
-    RateBuckets buckets,
-    RateLimits limits,
-    RateLimitMetrics metrics
+    GuessLimit guesses,
+    RateLimits limits
 )
 {
     /// <summary>Verified if the account does not exist, so that the login takes the same time.</summary>
@@ -45,24 +43,29 @@ internal sealed class PasswordCheck(
         var bucket = accounts is [var first, ..]
             ? $"login {first.Id}"
             : $"login {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(EmailAddress.MailboxOf(email))))}";
-        var decision = await buckets.TakeAsync(bucket, limits.Login, ct);
-        if (!decision.Admitted)
-        {
-            metrics.Refused(decision.Limit.Policy);
-            response.Show(decision);
-            return (null, decision.ToRefusal());
-        }
+        User? found = null;
+        var refusal = await guesses.CheckAsync(
+            bucket,
+            limits.Login,
+            async () => (found = await FirstWithAsync(accounts, password, ct)) is not null,
+            Problems.WrongLogin,
+            response,
+            ct
+        );
+        return (found, refusal);
+    }
 
+    private async Task<User?> FirstWithAsync(IReadOnlyList<User> accounts, string password, CancellationToken ct)
+    {
         foreach (var user in accounts.DefaultIfEmpty())
         {
             var hash = await users.FindPasswordHashAsync(user?.Id ?? Guid.Empty, ct);
             if (hasher.VerifyHashedPassword(null!, hash ?? _absentHash, password) != PasswordVerificationResult.Failed && hash is not null)
             {
-                await buckets.ReturnAsync(bucket, decision.Limit, ct);
-                return (user, null);
+                return user;
             }
         }
 
-        return (null, Problems.WrongLogin.ToResult());
+        return null;
     }
 }

@@ -2,6 +2,7 @@ using Lifecycle.Store.Limiting;
 using Lifecycle.Store.Live;
 using Lifecycle.Store.Playback;
 using Microsoft.AspNetCore.Identity;
+using VideoPlatform.Management.Limiting;
 using VideoPlatform.Management.Playlists;
 using VideoPlatform.Management.Videos;
 
@@ -116,9 +117,9 @@ internal static class SharedContentRoutes
         ShareLinkStore links,
         ShareLinkKeys keys,
         IPasswordHasher<User> hasher,
-        RateBuckets buckets,
+        GuessLimit guesses,
         RateLimits limits,
-        RateLimitMetrics metrics,
+        HttpResponse response,
         CancellationToken ct
     )
     {
@@ -132,21 +133,16 @@ internal static class SharedContentRoutes
             // For all addresses together. It is twice what one address may fail, so that one cannot lock out the others.
             RateLimit limit = new("share-password", 2 * limits.FailedSignIn.PerSecond, 2 * limits.FailedSignIn.Burst);
             var bucket = $"share-password {link.Id}";
-            if (await buckets.TakeAsync(bucket, limit, ct) is { Admitted: false } refusal)
+            if (await guesses.CheckAsync(bucket, limit, IsRightAsync, Problems.SharePassword, response, ct) is { } refusal)
             {
-                metrics.Refused(limit.Policy);
-                return refusal.ToRefusal();
+                return refusal;
             }
 
-            if (
-                body.Password is not { Length: <= ShareLinkRoutes.MaxPasswordChars } password
-                || hasher.VerifyHashedPassword(null!, hash, password) == PasswordVerificationResult.Failed
-            )
-            {
-                return Problems.SharePassword.ToResult();
-            }
-
-            await buckets.ReturnAsync(bucket, limit, ct);
+            Task<bool> IsRightAsync() =>
+                Task.FromResult(
+                    body.Password is { Length: <= ShareLinkRoutes.MaxPasswordChars } password
+                        && hasher.VerifyHashedPassword(null!, hash, password) != PasswordVerificationResult.Failed
+                );
         }
 
         return PlainJson.Answer(new UnlockedBody($"{body.Secret}.{keys.ProofOf(link)}"), ShareLinkJson.Default.UnlockedBody);

@@ -1,4 +1,5 @@
 using Lifecycle.Store.Limiting;
+using VideoPlatform.Management.Limiting;
 
 namespace VideoPlatform.Management.Accounts.SecondFactors;
 
@@ -13,8 +14,7 @@ internal sealed class SecondFactorCheck(
     SecondFactorStore store,
     TotpSecrets secrets,
     Challenges challenges,
-    RateBuckets buckets,
-    RateLimitMetrics metrics,
+    GuessLimit guesses,
     IOptions<AccountOptions> accounts,
     IOptions<OidcOptions> oidc,
     TimeProvider time
@@ -60,24 +60,12 @@ internal sealed class SecondFactorCheck(
 
         // The guesses of an intruder who knew an earlier password no longer count.
         var bucket = $"code {way} {factor.Id} {await challenges.PasswordStampAsync(userId, ct)}";
-        var decision = await buckets.TakeAsync(bucket, _guesses, ct);
-        if (!decision.Admitted)
-        {
-            metrics.Refused(_guesses.Policy);
-            response.Show(decision);
-            return (decision.ToRefusal(), false);
-        }
+        var refusal = await guesses.CheckAsync(bucket, _guesses, UseCodeAsync, Problems.WrongCode, response, ct);
+        return (refusal, refusal is null);
 
-        var isRight =
+        Task<bool> UseCodeAsync() =>
             secrets.Decrypt(userId, factor.Secret) is { } secret && Codes.StepOf(secret, code, time.GetUtcNow()) is { } step
-                ? await store.UseStepAsync(factor, step, ct)
-                : await store.UseRecoveryCodeAsync(userId, code, ct);
-        if (!isRight)
-        {
-            return (Problems.WrongCode.ToResult(), false);
-        }
-
-        await buckets.ReturnAsync(bucket, _guesses, ct);
-        return (null, true);
+                ? store.UseStepAsync(factor, step, ct)
+                : store.UseRecoveryCodeAsync(userId, code, ct);
     }
 }
