@@ -132,6 +132,7 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_cached_segment_serves_ranges_and_a_deletion_is_seen_after_its_time()
     {
         var body = Enumerable.Range(0, 200_000).Select(i => (byte)i).ToArray();

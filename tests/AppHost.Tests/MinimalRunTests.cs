@@ -8,7 +8,7 @@ namespace AppHost.Tests;
 public sealed class MinimalRunTests
 {
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task It_plays_an_upload_with_one_replica_each_and_prints_a_dashboard_link_that_signs_in()
     {
         await using AppHostProcess run = new("--minimal", "--ephemeral");

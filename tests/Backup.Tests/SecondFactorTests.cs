@@ -8,6 +8,7 @@ namespace Backup.Tests;
 public sealed class SecondFactorTests(Servers servers)
 {
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_restored_account_needs_a_code_and_vp_gives_it()
     {
         const string Email = "teacher@example.com";

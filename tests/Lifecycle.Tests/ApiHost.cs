@@ -108,6 +108,15 @@ public sealed class ApiHost : IAsyncDisposable
         }
     }
 
+    /// <summary>Sends the mails, grades and webhooks that are due, instead of waiting for the next poll.</summary>
+    public Task RunDueAsync() =>
+        Task.WhenAll(
+            Get<IEnumerable<IHostedService>>()
+                .OfType<IRepeatedPass>()
+                .Where(service => service is not PeriodicService)
+                .Select(service => service.PassAsync(Ct))
+        );
+
     public HttpClient Client(string? token = null, string? forwardedFor = null)
     {
         HttpClient client = new() { BaseAddress = new(_app.Urls.Single()), Timeout = TimeSpan.FromSeconds(60) };

@@ -46,6 +46,7 @@ public sealed class DyingServerTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task A_recording_s_piece_is_kept_and_sent_again()
     {
         var push = Services.GetRequiredService<Spool>().Begin(new(Guid.NewGuid(), Guid.NewGuid()));

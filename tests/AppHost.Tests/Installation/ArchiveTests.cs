@@ -22,7 +22,8 @@ public sealed class ArchiveTests
     private const string Unpack = """
         export HOME=$PWD PATH=$PWD:$PATH ENGINE=docker
         echo "$1" > docker
-        chmod +x docker
+        echo > sleep
+        chmod +x docker sleep
         touch components.tsv videoplatform-1.2.3-images-$(uname -m).tar.zst
         VERSION=1.2.3 IMAGES=registry.test/video "$0" .
         tar -xf *.tar.gz

@@ -4,7 +4,7 @@ using Testing.Media;
 namespace Backup.Tests.Editing;
 
 /// <summary>Follows a cut video over time, with a real worker and ffmpeg as the player.</summary>
-[Trait("Category", "Thorough")]
+[Trait("Category", "Long")]
 public sealed class EncodedCutTests(Studio studio, Servers servers) : IClassFixture<Studio>
 {
     [Fact]

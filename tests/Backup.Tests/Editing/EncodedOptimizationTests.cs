@@ -4,7 +4,7 @@ using VideoPlatform.Data;
 namespace Backup.Tests.Editing;
 
 /// <summary>Optimises with real workers, and ffmpeg as the player.</summary>
-[Trait("Category", "Thorough")]
+[Trait("Category", "Long")]
 public sealed class EncodedOptimizationTests(Studio studio) : IClassFixture<Studio>
 {
     private static readonly TimeSpan _patience = Timely.Within(180);

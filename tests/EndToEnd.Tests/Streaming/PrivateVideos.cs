@@ -48,9 +48,9 @@ public sealed partial class PrivateVideos(Platform platform)
         using var foreign = await AddKeyAsync(stranger);
 
         var video = await ReadyAsync(owner);
-        foreach (var path in await PathsAsync(video, ""))
+        foreach (var path in Amount.IsFull ? await PathsAsync(video, "") : [])
         {
-            Assert.NotEmpty(await platform.Http.GetByteArrayAsync(path, Ct)); // fills the gateway's cache
+            Assert.NotEmpty(await platform.Http.GetByteArrayAsync(path, Ct)); // the gateway keeps these for 30 s
         }
 
         await ShowAsync(owner, video, "private");

@@ -17,6 +17,9 @@ public sealed class AllApis(Servers servers) : IAsyncLifetime
 
     public ApiHost Host { get; private set; } = null!;
 
+    /// <summary>The clock of Streaming.Api.</summary>
+    public SkippingTime StreamingTime { get; } = new();
+
     public async ValueTask InitializeAsync()
     {
         Store = await servers.CreateStoreAsync(Ct);
@@ -74,7 +77,7 @@ public sealed class AllApis(Servers servers) : IAsyncLifetime
                 "--ratelimit:burst=10000",
                 "--ratelimit:requestsPerSecond=10000",
             ]),
-            "Streaming.Api" => Streaming.Api.StreamingApi.Build(As("streaming_api")),
+            "Streaming.Api" => Streaming.Api.StreamingApi.Build(As("streaming_api"), StreamingTime),
             "Storage.Node" => Storage.Node.StorageNode.Build([
                 .. With("Node:Credential", "Node:WriterCredential"),
                 $"--DATA_DIR={_folder.CreateSubdirectory("chunks")}",

@@ -44,6 +44,7 @@ public sealed class MailLanguageTests(SharedStore shared) : IClassFixture<Shared
 
         async Task ExpectMailAsync(string to, string tag)
         {
+            await host.RunDueAsync();
             await mail.LinkAsync(to);
             Assert.Contains(SiteLanguages.Find(tag)!.Texts["If you did not expect this mail, you can ignore it."][0], mail.Last);
         }

@@ -255,6 +255,7 @@ public sealed class SecondFactorTests(SharedStore shared, TokenIssuer provider) 
 
         async Task MailedAsync(string words)
         {
+            await host.RunDueAsync();
             Assert.Equal("https://video.example/account", await mail.LinkAsync(email));
             Assert.Contains(words, mail.Last, StringComparison.Ordinal);
         }

@@ -7,7 +7,6 @@ namespace Lifecycle.Tests.Delivery;
 
 public sealed partial class DeliveryTests
 {
-    /// <summary>One test, so that the cases share the wait.</summary>
     [Fact]
     [Trait("Category", "Thorough")]
     public async Task Tokens_end_within_a_minute_of_a_removal_or_a_suspension_and_others_stay()
@@ -54,10 +53,11 @@ public sealed partial class DeliveryTests
         await _owner.Http.ExpectAsync($"DELETE playlists/{course}/videos/{dropped}", null, "204");
         await assistant.Http.ExpectAsync($"DELETE playlists/{course}/videos/{withdrawn}", null, "204");
         await _owner.Http.ExpectAsync($"DELETE share-links/{revoked.Id}", null, "204");
+        apis.StreamingTime.Skipped += TimeSpan.FromSeconds(45);
         await Poll.UntilAsync(
             () => OtherThanAsync(HttpStatusCode.NotFound, ending),
             left => left.Length == 0,
-            TimeSpan.FromSeconds(60),
+            TimeSpan.FromSeconds(15),
             "tokens end"
         );
         Assert.Empty(await OtherThanAsync(HttpStatusCode.OK, staying));

@@ -1,4 +1,5 @@
 using Lifecycle.Tests.Access;
+using Microsoft.Extensions.DependencyInjection;
 using Testing.Lti;
 using VideoPlatform.Management.Lti;
 
@@ -19,16 +20,15 @@ public sealed partial class LtiTests
 
         await _owner.ExpectAsync($"PUT lti/{grant}", null, "204");
         var watch = await WatchRouteAsync(await LaunchAsync("pupil", "b", link));
-        await _host.Http.ExpectAsync(watch, null, "200");
+        SkippingTime time = new();
+        await using var replica = await ApiHost.StartAsync(shared.Store, builder => builder.Services.AddSingleton<TimeProvider>(time));
+        await replica.Http.ExpectAsync(watch, null, "200");
         await colleague.ExpectAsync("POST lti/session/links", new { kind = "video", id = _video }, "404 unknown-route");
 
         await _teacher.ExpectAsync($"DELETE lti/session/{grant}", null, "204");
         Assert.Equal("ended", await StateAsync("b", link, "a"));
-        await Poll.UntilAsync(
-            async () => (await _host.Http.TryAsync(watch, null)).Outcome == "404 unknown-video",
-            TimeSpan.FromSeconds(60),
-            "the token's end"
-        );
+        time.Skipped = TimeSpan.FromSeconds(45);
+        await replica.Http.ExpectAsync(watch, null, "404 unknown-video");
     }
 
     [Fact]

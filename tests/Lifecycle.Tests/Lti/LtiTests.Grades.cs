@@ -14,6 +14,7 @@ public sealed partial class LtiTests
         _lms.RefusesScores = true;
 
         Assert.Equal(20, await PlayAsync(pupil, _video, 0, 40));
+        await _host.RunDueAsync();
         await Poll.UntilAsync(
             async () => $"{await _admin.ExpectAsync("GET lti/platforms", null, "200")}".Contains("responded with 503"),
             Timely.Within(10),
@@ -22,6 +23,7 @@ public sealed partial class LtiTests
         Assert.Equal(30, await PlayAsync(pupil, _video, 20, 60));
         _lms.RefusesScores = false;
         await shared.Store.ExecuteAsync("update lti_scores set due = due - interval '10 seconds'");
+        await _host.RunDueAsync();
         await Poll.UntilAsync(() => _lms.Scores.Contains(("a", "pupil", 30, "InProgress")), Timely.Within(10), "the retry");
 
         await Task.WhenAll(PlayAsync(pupil, _video, 60, 100), PlayAsync(pupil, second, 0, 100));

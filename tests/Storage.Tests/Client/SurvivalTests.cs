@@ -16,7 +16,7 @@ public sealed class SurvivalTests
     [InlineData("killed")]
     [InlineData("hung", Traits = ["Category", "Thorough"])]
     [InlineData("slow", Traits = ["Category", "Long"])]
-    [InlineData("corrupt")]
+    [InlineData("corrupt", Traits = ["Category", "Thorough"])]
     public async Task A_node_that_breaks_in_the_middle_stops_no_playback(string fault)
     {
         await using var platform = await TestPlatform.StartAsync(new ScaledTime(10), TestPlatform.Buffered);

@@ -1,5 +1,7 @@
 using System.Net;
 using Lifecycle.Contracts.Videos;
+using Microsoft.Extensions.DependencyInjection;
+using Streaming.Api.Videos;
 using Streaming.Tests.Platform;
 
 namespace Streaming.Tests.Lifecycle;
@@ -20,6 +22,7 @@ public sealed class ArchiveTests(Stack stack) : IClassFixture<Stack>
         await stack.Library.CommitAsync(id, stored.Catalogue with { IsArchived = true, RemovedRenditions = ["1080p"] });
 
         Assert.Equal(status, await stack.Replica.StatusAsync($"/stream/{id}/manifest/{track}"));
+        await stack.Replica.Services.GetRequiredService<UseRecorder>().FlushAsync(Ct);
 
         var noted = await Poll.UntilAsync(() => stack.Library.WakesAsync(id), uses => uses.Count > 0, Timely.Within(15), "the use");
         Assert.Equal([ends], noted);

@@ -94,6 +94,7 @@ public sealed class PrivateStreamTests(LiveStack stack) : IClassFixture<LiveStac
         string[] routes = ["segment/v1-480p-00000.m4s", "segment/v1-480p-init.mp4", "manifest/480p", "manifest"];
         Assert.All(await Task.WhenAll(routes[..3].Select(StatusAsync)), status => Assert.Equal(HttpStatusCode.OK, status));
         await stack.Store.ExecuteAsync($"update videos set {change} where id = $1", broadcast.VideoId);
+        stack.Replica.Time.Skipped += TimeSpan.FromSeconds(5);
         foreach (var route in routes)
         {
             await Poll.UntilAsync(

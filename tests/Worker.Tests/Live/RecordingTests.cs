@@ -19,8 +19,9 @@ public sealed class RecordingTests(Servers servers)
 
     /// <param name="generations">What each connection had: sound, silence that the worker filled in, or only a picture.</param>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("sound picture sound", true)]
-    [InlineData("silence silence", false, Traits = ["Category", "Thorough"])]
+    [InlineData("silence silence", false)]
     public async Task Generations_follow_each_other_and_have_sound_throughout_or_not_at_all(string generations, bool hasSound)
     {
         await using var store = await servers.CreateStoreAsync(Ct);
