@@ -18,7 +18,7 @@ public sealed class BroadcasterMessageTests(LiveFixture live) : IClassFixture<Li
     [Fact]
     public async Task A_stream_s_key_is_blamed_only_if_it_is_wrong()
     {
-        var owner = await ProvisionedAsync();
+        var owner = await TargetOwner.OfStreamAsync(live);
         await using var ingest = await IngestAsync();
         await using var untrusted = await IngestAsync(
             "AdvertisedHost=127.0.0.1",
@@ -58,7 +58,7 @@ public sealed class BroadcasterMessageTests(LiveFixture live) : IClassFixture<Li
     public async Task The_owner_of_an_input_above_the_limit_is_notified_although_its_slow_worker_is_disconnected()
     {
         await using var events = await live.Servers.TapAsync();
-        var owner = await ProvisionedAsync();
+        var owner = await TargetOwner.OfStreamAsync(live);
         await using var ingest = await IngestAsync();
         using var worker = await ingest.PlayAsync($"{owner.Id}?key={live.Host.Get<PlayKeys>().KeyOf(owner.Id)}"); // and reads nothing
         using var encoder = await ingest.PublishAsync(owner.PushPath);
@@ -94,13 +94,6 @@ public sealed class BroadcasterMessageTests(LiveFixture live) : IClassFixture<Li
                 "the stored pieces"
             );
         }
-    }
-
-    private async Task<TargetOwner> ProvisionedAsync()
-    {
-        var owner = await TargetOwner.OfStreamAsync(live.Host);
-        await live.Store.UntilAsync(owner.Id, "PROVISIONING AwaitLifecycleConfirmation");
-        return owner;
     }
 
     private Task<IngestHost> IngestAsync(params string[] settings) =>

@@ -17,7 +17,7 @@ public sealed partial class RestreamTests
     [Fact]
     public async Task Of_concurrent_requests_five_succeed_and_only_the_owner_sees_or_changes_the_targets()
     {
-        var (owner, other) = (await TargetOwner.OfStreamAsync(live.Host), await TargetOwner.OfStreamAsync(live.Host));
+        var (owner, other) = (await TargetOwner.OfStreamAsync(live), await TargetOwner.OfStreamAsync(live));
         var created = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => owner.SendAsync("POST", "", new { url = Url, key = "k" })));
         Assert.Equal([201, 201, 201, 201, 201, 409, 409, 409], created.Select(each => each.Status).Order());
         var id = $"{created.First(each => each.Status == 201).Json.GetProperty("id")}";
@@ -57,7 +57,7 @@ public sealed partial class RestreamTests
     [InlineData("""{"url":"rtmp://localhost/live","key":"k","enabled":1}""", "enabled must be")]
     public async Task An_invalid_target_is_refused_with_the_reason(string body, string reason)
     {
-        var answer = await (await TargetOwner.OfStreamAsync(live.Host)).SendAsync("POST", "", body);
+        var answer = await (await TargetOwner.OfStreamAsync(live)).SendAsync("POST", "", body);
         Assert.Equal(400, answer.Status);
         Assert.StartsWith(reason, Assert.Single(answer.Issues), StringComparison.Ordinal);
     }
@@ -66,7 +66,7 @@ public sealed partial class RestreamTests
     public async Task A_key_is_encrypted_follows_the_secret_and_is_given_only_to_an_ingest()
     {
         const string NewSecret = "the next secret for tests, as long as it has to be";
-        var owner = await TargetOwner.OfStreamAsync(live.Host);
+        var owner = await TargetOwner.OfStreamAsync(live);
         var id = Guid.Parse(await owner.AddAsync(Url, "their-key"));
         Assert.DoesNotContain("their-key", Encoding.Latin1.GetString(await StoredAsync()), StringComparison.Ordinal);
         Assert.StartsWith("Forbidden", await OrdersAsync(owner.Id, IngestCredential.MediaMtx), StringComparison.Ordinal);

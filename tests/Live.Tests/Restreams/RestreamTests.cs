@@ -34,7 +34,7 @@ public sealed partial class RestreamTests(LiveFixture live) : IClassFixture<Live
             silent = Bound();
         silent.Listen();
 
-        var owner = await TargetOwner.OfStreamAsync(live.Host);
+        var owner = await TargetOwner.OfStreamAsync(live);
         var hanging = await owner.AddAsync(UrlOf(silent));
         var down = await owner.AddAsync(UrlOf(closed));
         var refusing = await owner.AddAsync($"rtmp://localhost:{server.Port}/live", "other?key=wrong");
@@ -67,7 +67,7 @@ public sealed partial class RestreamTests(LiveFixture live) : IClassFixture<Live
     {
         using var listener = Bound();
         listener.Listen();
-        var owner = await TargetOwner.OfStreamAsync(live.Host);
+        var owner = await TargetOwner.OfStreamAsync(live);
         var slow = await owner.AddAsync(UrlOf(listener));
         await using var ingest = await IngestAsync(Allowed, "--Restream:MaxBacklogBytes=2000000");
         using var worker = await WorkerAsync(ingest, owner);
@@ -101,7 +101,7 @@ public sealed partial class RestreamTests(LiveFixture live) : IClassFixture<Live
     public async Task The_owner_is_warned_of_codecs_that_most_services_do_not_take_while_they_are_sent()
     {
         await using var server = await IngestHost.StartAsync();
-        var owner = await TargetOwner.OfStreamAsync(live.Host);
+        var owner = await TargetOwner.OfStreamAsync(live);
         var target = await owner.AddAsync($"rtmp://localhost:{server.Port}/live");
         await using var ingest = await IngestAsync(Allowed);
         using var worker = await WorkerAsync(ingest, owner);
@@ -122,7 +122,7 @@ public sealed partial class RestreamTests(LiveFixture live) : IClassFixture<Live
     {
         var port = FreePorts.Tcp();
         await using var server = await IngestHost.StartAsync([.. new LoopbackCertificate().RtmpsSettings, $"--Rtmps:Port={port}"]);
-        var owner = await TargetOwner.OfStreamAsync(live.Host);
+        var owner = await TargetOwner.OfStreamAsync(live);
         var target = await owner.AddAsync($"rtmps://localhost:{port}/live");
         await using var ingest = await IngestAsync(setting);
         using var worker = await WorkerAsync(ingest, owner);

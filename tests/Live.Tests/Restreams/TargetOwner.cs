@@ -7,10 +7,12 @@ internal sealed record TargetOwner(LiveHost Host, string Token, string Source, s
 {
     public string Id => Source.Split('/')[^1];
 
-    public static async Task<TargetOwner> OfStreamAsync(LiveHost host)
+    public static async Task<TargetOwner> OfStreamAsync(LiveFixture live)
     {
+        var host = live.Host;
         var (token, id) = ((await host.AccountAsync()).Token, Requests.NewId());
         await host.PostAsync(Requests.Stream(id), token);
+        await live.Store.UntilAsync(id, "PROVISIONING AwaitLifecycleConfirmation"); // an earlier push is refused
         var pushUrl = (await host.GetAsync($"/streams/{id}", token)).Json.GetProperty("ingest").GetProperty("pushUrl");
         return new(host, token, $"/streams/{id}", $"{pushUrl}".Split('/')[^1]);
     }
