@@ -100,7 +100,7 @@ public sealed class BroadcastTests(Servers servers) : LiveTest(servers)
     }
 
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task When_the_worker_is_killed_another_goes_on_within_ten_seconds()
     {
         var id = await ProvisionAsync();

@@ -7,7 +7,7 @@ namespace Worker.Tests.Live;
 public sealed class IngestChangeTests(Servers servers) : LiveTest(servers)
 {
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task A_worker_follows_the_broadcaster_to_another_ingest_and_on_when_that_one_stops()
     {
         var source = await LiveSources.PushAsync("25", 21);

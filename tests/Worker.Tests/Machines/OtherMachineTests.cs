@@ -12,7 +12,7 @@ public sealed class OtherMachineTests(Servers servers)
     private static readonly TimeSpan _patience = TimeSpan.FromMinutes(3);
 
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task An_upload_plays_with_the_fallbacks_and_has_the_same_bytes_with_three_slots_as_on_one_core()
     {
         var source = await Sources.GetAsync("23.976");

@@ -5,11 +5,12 @@ using Testing.Lti;
 namespace EndToEnd.Tests.Browser.Engines;
 
 /// <summary>CI runs this beside other assemblies, so it waits only for states that last.</summary>
-[Trait("Category", "BrowserSmoke")]
 public sealed class LtiCourseTests(Platform platform)
 {
     [Theory]
-    [MemberData(nameof(EngineDriver.All), MemberType = typeof(EngineDriver))]
+    [InlineData(Engine.Chromium, Traits = ["Category", "BrowserSmoke"])]
+    [InlineData(Engine.Firefox, Traits = ["Category", "Browser", "Category", "Firefox"])]
+    [InlineData(Engine.WebKit, Traits = ["Category", "Browser"])]
     public async Task An_instructor_links_a_private_video_a_learner_earns_its_grade_and_a_copy_of_the_course_plays(Engine engine)
     {
         using var owner = await Account.NewAsync(platform);
