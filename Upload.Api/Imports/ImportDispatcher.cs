@@ -77,8 +77,9 @@ internal sealed class ImportDispatcher(
             ImportException { IsPermanent: false } => new(AttemptEnd.Retry, failure.Message),
             ImportException or StorageQuotaException or QuotaExceededException => new(AttemptEnd.GivenUp, failure.Message),
             BodyException => new(AttemptEnd.GivenUp, $"{failure.Message} Use the address of the video file itself. {CloudLinks.Advice}"),
+            // A cancelled read has a socket's error as its cause, and would look like an outage.
+            OperationCanceledException { InnerException: not TimeoutException } => new(AttemptEnd.Released),
             _ when Outages.IsOutage(failure) => new(AttemptEnd.Released, failure.Message) { Delay = _afterOutage },
-            OperationCanceledException => new(AttemptEnd.Released),
             _ => null,
         };
 }

@@ -14,7 +14,6 @@ public sealed class ImportHost(Servers servers) : IAsyncLifetime
         ("Imports:MaxOpen", "2"),
         ("Imports:RetrySeconds", "0"),
         ("quota:dailyBytes", "100000"),
-        ("Uploads:LookSeconds", "2"),
         ("Uploads:MaxBytes", $"{MaxBytes}"),
     ];
 

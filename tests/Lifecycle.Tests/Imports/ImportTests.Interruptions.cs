@@ -72,6 +72,24 @@ public sealed partial class ImportTests
     }
 
     [Fact]
+    public async Task A_replica_that_stops_hands_its_import_over_at_once()
+    {
+        await using var store = await servers.CreateStoreAsync(Ct);
+        await using FileServer server = new(async request =>
+        {
+            await request.SendAsync("200 OK|Content-Length: 50000", _small);
+            await request.HangAsync();
+        });
+        await using (var api = await ApiHost.StartAsync(store, ImportHost.Settings))
+        {
+            _owner = await TestAccount.RegisterAsync(api, Ct);
+            await UntilAsync(await BeginAsync(server.Url()), import => import.Field("received_bytes") == "20000");
+        }
+
+        Assert.True(await store.ScalarAsync<bool>("select state = 'queued' and due <= now() and attempts = 0 from imports"));
+    }
+
+    [Fact]
     [Trait("Category", "Long")]
     public async Task After_a_kill_another_replica_continues_and_the_old_lease_writes_nothing()
     {
