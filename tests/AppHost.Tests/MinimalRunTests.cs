@@ -54,6 +54,7 @@ public sealed class MinimalRunTests
         await using var run = await AppHostRun.CreateAsync(
             [],
             builder =>
+            {
                 names.AddRange(
                     builder
                         .Resources.OfType<IResourceWithConnectionString>()
@@ -61,9 +62,12 @@ public sealed class MinimalRunTests
                             resource.ConnectionStringExpression.ValueExpression.Contains("{postgres.", StringComparison.Ordinal)
                         )
                         .Select(resource => resource.Name)
-                ),
+                );
+                builder.KeepOnly();
+            },
             Ct
         );
+        await run.StartAsync(Ct); // stopping an AppHost that is still starting can take 30 s
 
         Assert.Equal(["postgres", "storagedb", "videodb"], names.Order(StringComparer.Ordinal));
     }
