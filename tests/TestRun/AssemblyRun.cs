@@ -39,7 +39,7 @@ internal enum Lane
 /// <param name="Failure">Message and stack trace, or <see langword="null"/> if the test passed.</param>
 internal sealed record TestResult(string Name, double Seconds, string? Failure);
 
-/// <param name="BudgetSeconds">For a run without long tests. Others have six times as long.</param>
+/// <param name="BudgetSeconds">For a run without long tests. Others have twenty times as long.</param>
 /// <param name="SharesServers">Whether it uses the run's Postgres, RabbitMQ and S3.</param>
 /// <param name="Computes">Whether its own code runs long enough to need the optimizing JIT.</param>
 internal sealed record TestAssembly(string Name, int BudgetSeconds, bool SharesServers = true, bool Computes = false)
@@ -75,7 +75,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
 
     private static readonly string[] _withOwnLane = ["Browser", "Soak", "Containers", "Stores", "Cluster", "Faults"];
 
-    private readonly TimeSpan _budget = TimeSpan.FromSeconds(isShort ? assembly.BudgetSeconds : 6 * assembly.BudgetSeconds);
+    private readonly TimeSpan _budget = TimeSpan.FromSeconds(isShort ? assembly.BudgetSeconds : 20 * assembly.BudgetSeconds);
     private TimeSpan _took;
 
     public IReadOnlyList<TestResult> Tests { get; private set; } = [];
@@ -85,7 +85,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
     /// <summary>Failed and skipped tests, and failures outside of tests.</summary>
     public int Broken => Tests.Count - Passed;
 
-    public bool IsOverBudget => _took > _budget;
+    public double ShareOfBudget => _took / _budget;
 
     public string Line =>
         string.Create(

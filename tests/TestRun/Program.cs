@@ -101,19 +101,19 @@ var atATime =
     : 2; // a deployment under load needs both cores
 
 // Long ones and those that mostly wait come early, so that both cores are busy to the end, also while the servers stop. Budgets are seconds
-// on two cores, at least twice the usual duration.
+// on two cores, a third above the slowest of three runs of .ci/run (ADR 92).
 TestAssembly[] assemblies =
 [
-    new("EndToEnd.Tests", 1800, SharesServers: false),
-    new("Worker.Tests", 1450),
-    new("Lifecycle.Tests", 1950),
-    new("Media.Tests", 1600, SharesServers: false),
-    new("AppHost.Tests", 950, SharesServers: false),
-    new("Live.Tests", 300),
-    new("Storage.Tests", 700, Computes: true),
-    new("Streaming.Tests", 400),
-    new("Backup.Tests", 500),
-    new("Web.Tests", 120, SharesServers: false),
+    new("EndToEnd.Tests", 540, SharesServers: false),
+    new("Worker.Tests", 310),
+    new("Lifecycle.Tests", 560),
+    new("Media.Tests", 295, SharesServers: false),
+    new("AppHost.Tests", 190, SharesServers: false),
+    new("Live.Tests", 155),
+    new("Storage.Tests", 100, Computes: true),
+    new("Streaming.Tests", 110),
+    new("Backup.Tests", 190),
+    new("Web.Tests", 60, SharesServers: false),
     new("Captions.Tests", 60, SharesServers: false),
 ];
 var encoding = Array.FindAll(assemblies, assembly => assembly.Name is "Media.Tests" or "Worker.Tests");
@@ -128,7 +128,11 @@ else if (lane == Lane.Thorough && names.Count == 0)
     {
         if (FfmpegOf(version) is { } other)
         {
-            assemblies = [.. assemblies, .. sampled.Select(assembly => assembly with { Ffmpeg = other, SampleOf = version })];
+            assemblies =
+            [
+                .. assemblies,
+                .. sampled.Select(assembly => assembly with { Ffmpeg = other, SampleOf = version, BudgetSeconds = 70 }),
+            ];
         }
         else
         {
@@ -178,7 +182,7 @@ await using (Servers servers = new() { AsContainers = lane == Lane.Containers, K
         if (lane == Lane.Full && names.Count == 0)
         {
             // It uses no server, but would start its own without their addresses.
-            await RunAsync(new("Storage.Tests", 600) { InBackground = true }, servers.Variables);
+            await RunAsync(new("Storage.Tests", 180) { InBackground = true }, servers.Variables);
         }
     }
 
@@ -197,7 +201,7 @@ await using (Servers servers = new() { AsContainers = lane == Lane.Containers, K
     await Task.WhenAll([RunInBackgroundAsync(), .. Enumerable.Range(0, atATime).Select(_ => RunWaitingAsync())]);
     if (lane == Lane.Full && names.Count == 0 && ffmpeg is null && !stop.IsCancellationRequested)
     {
-        await RunAsync(new("AppHost.Tests", 60, SharesServers: false) { IsAlone = true }, []);
+        await RunAsync(new("AppHost.Tests", 18, SharesServers: false) { IsAlone = true }, []);
     }
 }
 
@@ -220,7 +224,9 @@ if (stop.IsCancellationRequested)
     return 130;
 }
 
-foreach (var slow in runs.Where(run => run.IsOverBudget))
+var allowed = TimeBudgets.Allowed(runs.Select(run => run.ShareOfBudget));
+var overBudget = runs.Where(run => run.ShareOfBudget > allowed).ToList();
+foreach (var slow in overBudget)
 {
     Console.WriteLine(
         $"\nOver its budget: {slow.Line}\nSpeed up its slowest tests, or mark them as long ([Trait(\"Category\", \"Long\")])."
@@ -228,7 +234,7 @@ foreach (var slow in runs.Where(run => run.IsOverBudget))
 }
 
 var passed = runs.Sum(run => run.Passed);
-var broken = runs.Sum(run => run.Broken) + (passed == 0 ? 1 : 0) + (isCI ? runs.Count(run => run.IsOverBudget) : 0);
+var broken = runs.Sum(run => run.Broken) + (passed == 0 ? 1 : 0) + (isCI ? overBudget.Count : 0);
 if (broken > 0)
 {
     Console.WriteLine($"\nLogs: {results}. To repeat this order, add --seed {seed}");
