@@ -72,7 +72,7 @@ public sealed partial class ImportTests
     }
 
     [Fact]
-    public async Task A_replica_that_stops_hands_its_import_over_at_once()
+    public async Task A_replica_that_stops_hands_its_import_over_immediately()
     {
         await using var store = await servers.CreateStoreAsync(Ct);
         await using FileServer server = new(async request =>
