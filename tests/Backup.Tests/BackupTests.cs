@@ -6,6 +6,7 @@ public sealed class BackupTests(Servers servers)
     private static readonly TimeSpan _within = TimeSpan.FromSeconds(60);
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task Data_of_a_guarded_feature_is_backed_up_and_still_locks_the_older_release_out_after_a_restore()
     {
         await using var platform = await TestPlatform.StartAsync(servers, nodes: 0);

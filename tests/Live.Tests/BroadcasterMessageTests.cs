@@ -55,6 +55,7 @@ public sealed class BroadcasterMessageTests(LiveFixture live) : IClassFixture<Li
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task The_owner_of_an_input_above_the_limit_is_notified_although_its_slow_worker_is_disconnected()
     {
         await using var events = await live.Servers.TapAsync();

@@ -65,10 +65,12 @@ public sealed class ArchiveTests
         );
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public Task The_first_start_names_the_admin() =>
         ExpectAsync("./start host it@host > out && ./start host other@host > out && grep ^ADMIN_EMAIL .env", "ADMIN_EMAIL=it@host");
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public Task A_worker_that_cannot_encode_is_reported() =>
         ExpectAsync(
             """

@@ -176,6 +176,7 @@ public sealed class SlideTests(Studio studio) : IClassFixture<Studio>
     }
 
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task The_tool_approves_makes_chapters_and_exports()
     {
         await studio.ChangeOwnerAsync();

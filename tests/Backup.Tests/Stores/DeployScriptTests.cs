@@ -44,6 +44,7 @@ public sealed class DeployScriptTests
         Assert.Equal(expected, await ReplaceAsync(command, format, used: 4));
 
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("4", 4, "stop gateway, up gateway")]
     [InlineData("4", 5, "needs the backup")]
     [InlineData("5", 5, "stop gateway, up gateway")]

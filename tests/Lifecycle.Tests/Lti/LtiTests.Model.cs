@@ -7,6 +7,7 @@ public sealed partial class LtiTests
 {
     /// <summary>The model knows whole seconds of files. After every step, it must have the platform's whole gradebook.</summary>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData(LmsDialect.Moodle)]
     [InlineData(LmsDialect.Canvas)]
     public async Task Grades_are_those_of_a_model_through_watching_edits_playlist_changes_and_resets(LmsDialect dialect)

@@ -10,6 +10,7 @@ public sealed partial class SchoolYearTests
 {
     /// <summary>The model knows only what people did and what was announced to them. It does not repeat the rules.</summary>
     [Fact]
+    [Trait("Category", "Thorough")]
     public async Task In_three_years_nothing_is_lost_before_its_announced_day_and_no_one_gains_access()
     {
         var (random, today, outsider) = (RunOrder.NewRandom(), 0, await PersonAsync());

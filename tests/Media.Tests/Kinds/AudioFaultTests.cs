@@ -16,6 +16,7 @@ public sealed class AudioFaultTests
 
     /// <param name="tracks">The channels of each track.</param>
     [Theory]
+    [Trait("Category", "Thorough")]
     [InlineData("", $"{Voice}|{Other}")]
     [InlineData("", $"{Voice}|0")]
     [InlineData("", $"{Voice}+0.5*{Other}|-{Voice}+0.5*{Other}")] // very wide
