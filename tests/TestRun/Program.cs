@@ -104,15 +104,15 @@ var atATime =
 // on two cores, a third above the slowest of three runs of .ci/run (ADR 92).
 TestAssembly[] assemblies =
 [
-    new("EndToEnd.Tests", 540, SharesServers: false),
-    new("Worker.Tests", 310),
-    new("Lifecycle.Tests", 560),
-    new("Media.Tests", 295, SharesServers: false),
-    new("AppHost.Tests", 190, SharesServers: false),
+    new("EndToEnd.Tests", 625, SharesServers: false),
+    new("Worker.Tests", 355),
+    new("Lifecycle.Tests", 740),
+    new("Media.Tests", 450, SharesServers: false),
+    new("AppHost.Tests", 220, SharesServers: false),
     new("Live.Tests", 155),
-    new("Storage.Tests", 100, Computes: true),
+    new("Storage.Tests", 120, Computes: true),
     new("Streaming.Tests", 110),
-    new("Backup.Tests", 190),
+    new("Backup.Tests", 220),
     new("Web.Tests", 60, SharesServers: false),
     new("Captions.Tests", 60, SharesServers: false),
 ];
@@ -131,7 +131,7 @@ else if (lane == Lane.Thorough && names.Count == 0)
             assemblies =
             [
                 .. assemblies,
-                .. sampled.Select(assembly => assembly with { Ffmpeg = other, SampleOf = version, BudgetSeconds = 70 }),
+                .. sampled.Select(assembly => assembly with { Ffmpeg = other, SampleOf = version, BudgetSeconds = 75 }),
             ];
         }
         else
