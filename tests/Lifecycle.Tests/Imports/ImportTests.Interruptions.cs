@@ -75,11 +75,7 @@ public sealed partial class ImportTests
     public async Task A_replica_that_stops_hands_its_import_over_immediately()
     {
         await using var store = await servers.CreateStoreAsync(Ct);
-        await using FileServer server = new(async request =>
-        {
-            await request.SendAsync("200 OK|Content-Length: 50000", _small);
-            await request.HangAsync();
-        });
+        await using FileServer server = new(SendSomeAndHangAsync);
         await using (var api = await ApiHost.StartAsync(store, ImportHost.Settings))
         {
             _owner = await TestAccount.RegisterAsync(api, Ct);
@@ -133,4 +129,10 @@ public sealed partial class ImportTests
 
     private static Task SendOnePartAsync(Exchange request, string validator) =>
         request.SendAsync($"200 OK|{validator}|Content-Length: {_large.Length}", _large.AsMemory(0, PartBytes + 100));
+
+    private static async Task SendSomeAndHangAsync(Exchange request)
+    {
+        await request.SendAsync("200 OK|Content-Length: 50000", _small);
+        await request.HangAsync();
+    }
 }

@@ -147,11 +147,7 @@ public sealed partial class ImportTests(ImportHost shared, Servers servers) : IC
     [Trait("Category", "Thorough")]
     public async Task A_running_import_shows_its_progress_and_a_cancellation_or_suspension_leaves_nothing()
     {
-        await using FileServer server = new(async request =>
-        {
-            await request.SendAsync("200 OK|Content-Length: 50000", _small);
-            await request.HangAsync();
-        });
+        await using FileServer server = new(SendSomeAndHangAsync);
         var (running, waiting) = (await BeginAsync(server.Url()), await BeginAsync(server.Url()));
         await _owner.Http.ExpectAsync("POST imports", new { url = server.Url() }, "429 too-many-requests");
         Assert.Equal("50000", (await UntilAsync(running, import => import.Field("received_bytes") == "20000")).Field("total_size"));
