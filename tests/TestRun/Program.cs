@@ -17,7 +17,7 @@ const string Help = """
                  and playback in Chromium, Firefox and WebKit
       --full     runs the long tests too; one to two hours
       --browser  runs only the web client and other players, in these browsers
-      --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade, a move; about an hour
+      --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade, a move; about two hours
       --containers  builds the images and runs the procedures of docs/administering/deploy.md with Podman; about an hour
       --stores   runs the store tests on MinIO, Ceph, SeaweedFS and under providers' limits; PgBouncer; a failover
       --cluster  builds the images and runs the procedures of docs/administering/kubernetes.md on two nodes; needs root; about half an hour
@@ -95,10 +95,12 @@ using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop)
 
 // Three assemblies at a time keep two cores busy. Many long tests broadcast or play in real time, and fail beside two other assemblies.
 var isShort = lane is Lane.Usual or Lane.Thorough && names.Count == 0 && ffmpeg is null;
+
+// A deployment under load needs both cores. Some soak tests keep them busy on purpose, which would starve a recording in real time.
 var atATime =
     isShort ? 3
-    : lane is Lane.Containers ? 1
-    : 2; // a deployment under load needs both cores
+    : lane is Lane.Containers or Lane.Soak ? 1
+    : 2;
 
 // Long ones and those that mostly wait come early, so that both cores are busy to the end, also while the servers stop. Budgets are seconds
 // on two cores, a third above the slowest of three runs of .ci/run (ADR 92).
