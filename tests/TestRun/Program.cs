@@ -16,12 +16,12 @@ const string Help = """
       --thorough runs what CI runs: the whole platform, the slower tests, the commands in the documents, samples with ffmpeg 5.1 and 7.1,
                  and playback in Chromium, Firefox and WebKit
       --full     runs the long tests too; one to two hours
-      --browser  runs only the web client and other players, in these browsers
+      --browser  runs only the web client and other players, in these browsers; over an hour
       --soak     runs only what takes longest: random sources, half a day of broadcast, an upgrade, a move; about two hours
       --containers  builds the images and runs the procedures of docs/administering/deploy.md with Podman; about an hour
       --stores   runs the store tests on MinIO, Ceph, SeaweedFS and under providers' limits; PgBouncer; a failover
       --cluster  builds the images and runs the procedures of docs/administering/kubernetes.md on two nodes; needs root; about half an hour
-      --faults   runs clients in the same cluster while pods, nodes and stores fail
+      --faults   runs clients in the same cluster while pods, nodes and stores fail; about an hour
       --release  runs every lane on this commit, skips those that have passed on it, and ends with a table of them
       --ffmpeg VERSION  runs the media and live tests, or the named ones, with ffmpeg 5.1 or 7.1; needs micromamba
       --seed N   runs the classes in the order of an earlier run, which printed its seed at the start
