@@ -21,6 +21,11 @@ export class Sound {
     return this.#context.state === 'running';
   }
 
+  /** The mix's own time, or undefined if it does not run. */
+  get seconds(): number | undefined {
+    return this.isRunning ? this.#context.currentTime : undefined;
+  }
+
   listen(tracks: MediaStreamTrack[]): void {
     for (const [track, source] of this.#sources) {
       if (tracks.includes(track)) continue;

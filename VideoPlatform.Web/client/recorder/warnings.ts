@@ -1,5 +1,6 @@
 // Finds what the person who records must know now, and gets their attention while they look at another window.
 import { t } from '../texts.js';
+import { Gaps } from './gaps.ts';
 import type { Preview } from './preview.ts';
 import type { Take } from './take.ts';
 
@@ -20,6 +21,7 @@ const chimeAfterSeconds = 5;
 export class Warnings {
   readonly #shown = new Map<string, { element: HTMLElement; since: number }>();
   readonly #chimed = new Set<string>();
+  readonly #gaps = new Gaps();
   #heardAt = 0;
   #connectedAt = 0;
 
@@ -76,6 +78,8 @@ export class Warnings {
         : t('The browser cannot measure the sound. Plug in speakers or headphones, and make a short test recording.');
       yield { key: 'silence', text };
     }
+    if (this.#gaps.areNoticeable(take?.phase === 'recording' && this.preview.expectsSound ? sound?.seconds : undefined))
+      yield { key: 'gaps', text: t('The sound has gaps, because the computer is too busy. Close other programs.') };
     const camera = source === 'camera' ? picture.main : picture.corner;
     if (camera.stillSeconds() > frozenSeconds)
       yield { key: 'frozen', text: t('The picture of the camera is frozen. Check the camera, or choose another one.') };

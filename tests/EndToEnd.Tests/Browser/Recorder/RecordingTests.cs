@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using EndToEnd.Tests.Browser.Engines;
+using OpenQA.Selenium;
 
 namespace EndToEnd.Tests.Browser.Recorder;
 
@@ -62,6 +63,20 @@ public sealed class RecordingTests(Platform platform) : IAsyncLifetime
 
         // Firefox's own times need about four seconds to settle.
         (await Lesson.WatchAsync(platform, _owner, await teacher.StopAsync())).AssertSync(fromBeep: (int)stalledUntil + 6);
+    }
+
+    [Theory]
+    [MemberData(nameof(Teacher.Engines), MemberType = typeof(Teacher))]
+    public async Task A_computer_that_loses_sound_gets_a_warning(Engine engine)
+    {
+        await using Teacher teacher = new(platform, _classroom, engine);
+        await teacher.RecordAsync(_owner);
+        await Teacher.TalkAsync(5);
+        Assert.DoesNotContain("The sound has gaps", teacher.Browser.FindElement(By.CssSelector("[data-part=warnings]")).Text);
+
+        await teacher.StallAsync(1);
+
+        await teacher.ShowsAsync("[data-warning=gaps]", "The sound has gaps");
     }
 
     [Theory]

@@ -104,13 +104,13 @@ internal sealed class Teacher(Platform platform, Classroom classroom, Engine eng
     }
 
     /// <summary>Freezes the browser a few times, as a busy computer does.</summary>
-    public async Task StallAsync()
+    public async Task StallAsync(double seconds = 0.15)
     {
         var processes = ProcessesOf(_driver!.Pid);
         for (var stall = 0; stall < 3; stall++)
         {
             await Signals.SendAsync("STOP", processes);
-            await TalkAsync(0.15);
+            await TalkAsync(seconds);
             await Signals.SendAsync("CONT", processes);
             await TalkAsync(0.3);
         }
