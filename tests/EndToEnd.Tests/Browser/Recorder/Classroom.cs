@@ -61,9 +61,10 @@ internal sealed class Classroom : IAsyncDisposable
         _folder.Delete(recursive: true);
     }
 
+    /// <summary>A real room does not stutter when the computer is busy, so these programs come first. Only root can arrange that.</summary>
     private Process Start(string program, params string[] arguments)
     {
-        ProcessStartInfo start = new(EngineDriver.Find(program), arguments)
+        ProcessStartInfo start = new("nice", ["-n", "-15", EngineDriver.Find(program), .. arguments])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
