@@ -93,9 +93,9 @@ void Stop(PosixSignalContext signal)
 using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
 using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 
-// Three assemblies at a time keep two cores busy. Many long tests broadcast or play in real time, and fail beside two other assemblies.
 var isShort = lane is Lane.Usual or Lane.Thorough && names.Count == 0 && ffmpeg is null;
 
+// Three assemblies at a time keep two cores busy. Many long tests broadcast or play in real time, and fail beside two other assemblies.
 // A deployment under load needs both cores. Some soak tests keep them busy on purpose, which would starve a recording in real time.
 var atATime =
     isShort ? 3
