@@ -27,7 +27,7 @@ internal sealed class Classroom : IAsyncDisposable
         var display = Start("Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-screen", "0", "640x360x24");
         Variables["DISPLAY"] = $":{await display.StandardOutput.ReadLineAsync(Ct)}";
         Variables["PULSE_SERVER"] = $"unix:{socket}";
-        Start(
+        var mixer = Start(
             "pulseaudio",
             "-n",
             "--exit-idle-time=-1",
@@ -46,7 +46,8 @@ internal sealed class Classroom : IAsyncDisposable
                     : ""
             );
         const string Beeps = "aevalsrc='0.5*sin(2*PI*1000*t)*lt(mod(t,1),0.1)':s=48000";
-        Start("ffplay", "-v", "error", "-noborder", "-left", "0", "-top", "0", "-f", "lavfi", $"{frames}[out0];{Beeps}[out1]");
+        var player = Start("ffplay", "-v", "error", "-noborder", "-left", "0", "-top", "0", "-f", "lavfi", $"{frames}[out0];{Beeps}[out1]");
+        await RealTime.GrantAsync([player.Id, mixer.Id]); // a real room does not stutter when the computer is busy
     }
 
     public async ValueTask DisposeAsync()
@@ -61,10 +62,9 @@ internal sealed class Classroom : IAsyncDisposable
         _folder.Delete(recursive: true);
     }
 
-    /// <summary>A real room does not stutter when the computer is busy, so these programs come first. Only root can arrange that.</summary>
     private Process Start(string program, params string[] arguments)
     {
-        ProcessStartInfo start = new("nice", ["-n", "-15", EngineDriver.Find(program), .. arguments])
+        ProcessStartInfo start = new(EngineDriver.Find(program), arguments)
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
@@ -73,6 +73,8 @@ internal sealed class Classroom : IAsyncDisposable
                 ["HOME"] = _folder.FullName,
                 ["XDG_RUNTIME_DIR"] = _folder.FullName,
                 ["SDL_AUDIODRIVER"] = "pulseaudio",
+                ["SDL_THREAD_PRIORITY_POLICY"] = "current", // or its audio thread gives up real-time priority
+                ["SDL_THREAD_FORCE_REALTIME_TIME_CRITICAL"] = "1",
                 ["SDL_RENDER_DRIVER"] = "software",
                 ["SDL_FRAMEBUFFER_ACCELERATION"] = "0",
             },

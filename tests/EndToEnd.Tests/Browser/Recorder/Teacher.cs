@@ -84,7 +84,7 @@ internal sealed class Teacher(Platform platform, Classroom classroom, Engine eng
         await ClickAsync($"[name=source][value={source}]");
         await ClickAsync("[data-do=preview]");
         await ClickAsync("[data-do=start]");
-        await PreferAudioAsync();
+        await RealTime.GrantAsync(ProcessesOf(_driver!.Pid), "AudioIP~allback|GraphRunner|threaded-ml");
         await ShowsAsync("[data-phase=recording]");
         _recorded.Start();
     }
@@ -203,18 +203,6 @@ internal sealed class Teacher(Platform platform, Classroom classroom, Engine eng
         {
             return Directory.Exists($"/proc/{pid}") ? ProcessesOf(pid) : []; // a thread has ended meanwhile, or the process
         }
-    }
-
-    /// <summary>
-    /// Gives the audio threads real-time priority, as RealtimeKit does on a desktop. Without it, Firefox loses sound whenever both cores
-    /// are in use. Only root can arrange that.
-    /// </summary>
-    private async Task PreferAudioAsync()
-    {
-        var names = string.Join(' ', ProcessesOf(_driver!.Pid).Select(pid => $"/proc/{pid}/task/*/comm"));
-        var script = $"grep -lsE 'AudioIP~allback|GraphRunner|threaded-ml' {names} | cut -d/ -f5 | xargs -rn1 chrt -rRp 5 2>/dev/null";
-        using var chrt = Process.Start("bash", ["-c", script]);
-        await chrt.WaitForExitAsync(Ct);
     }
 
     /// <summary>Clicks without WebDriver's checks, which take long enough to blur the moment.</summary>
