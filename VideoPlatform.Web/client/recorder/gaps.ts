@@ -1,4 +1,4 @@
-// Notices that sound is being lost. The mix's clock stands still while the computer is too busy, and nobody hears what was said then.
+// Notices that sound is being lost. The mix's clock stands still while the computer is too busy, and what is said then is not recorded.
 
 const [windowMs, maxLostMs] = [30_000, 1000];
 
