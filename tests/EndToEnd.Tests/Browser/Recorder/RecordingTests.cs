@@ -67,16 +67,18 @@ public sealed class RecordingTests(Platform platform) : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(Teacher.Engines), MemberType = typeof(Teacher))]
-    public async Task A_computer_that_loses_sound_gets_a_warning(Engine engine)
+    public async Task A_computer_that_loses_sound_gets_a_warning_until_it_recovers(Engine engine)
     {
         await using Teacher teacher = new(platform, _classroom, engine);
+        bool Warns() => teacher.Browser.FindElements(By.CssSelector("[data-warning=gaps]")).Count > 0;
         await teacher.RecordAsync(_owner);
         await Teacher.TalkAsync(5);
-        Assert.DoesNotContain("The sound has gaps", teacher.Browser.FindElement(By.CssSelector("[data-part=warnings]")).Text);
+        Assert.False(Warns());
 
         await teacher.StallAsync(1);
 
         await teacher.ShowsAsync("[data-warning=gaps]", "The sound has gaps");
+        await Poll.UntilAsync(() => !Warns(), Timely.Within(40), "the warning's end, 30 s after the last gap");
     }
 
     [Theory]
