@@ -79,18 +79,29 @@ public static class Sheet
             : string.Concat(text.Where(each => char.GetUnicodeCategory(each) != UnicodeCategory.Format)).ReplaceLineEndings("\n");
     }
 
-    /// <summary>The right separator leaves an address alone in its cell, and splits most rows.</summary>
-    private static (int Rows, int Cells) ScoreOf(List<SheetRow> rows)
+    /// <summary>The right separator is the only one in the headings, leaves an address alone in its cell, and splits most rows.</summary>
+    private static (bool HasHeadings, int Rows, int Cells) ScoreOf(List<SheetRow> rows)
     {
         var split = rows.FindAll(row => row.Cells.Length > 1);
-        return (split.Count(HasLoneAddress) + split.Count, split.Sum(row => row.Cells.Length));
+        return (split.Exists(IsHeadings), split.Count(HasLoneAddress) + split.Count, split.Sum(row => row.Cells.Length));
+
+        static bool IsHeadings(SheetRow row) =>
+            !row.HasAtSign && row.Cells.Any(SheetTable.IsMailHeading) && !row.Cells.Any(cell => cell.AsSpan().ContainsAny(Separators));
 
         static bool HasLoneAddress(SheetRow row) =>
             row
                 .Cells.Where(
-                    (cell, index) => AddressCell.HasAtSign(cell) && !cell.AsSpan().ContainsAny(Separators) && !IsRest(row[index + 1])
+                    (cell, index) =>
+                        AddressCell.HasAtSign(cell)
+                        && !cell.AsSpan().ContainsAny(Separators)
+                        && !(index > 0 && IsStart(row[index - 1]))
+                        && !IsRest(row[index + 1])
                 )
                 .Any();
+
+        // What a wrong split leaves of "7b|ada,berg@school.example".
+        static bool IsStart(string cell) =>
+            cell.AsSpan().LastIndexOfAny(Separators) is >= 0 and var last && cell[(last + 1)..] is [_, ..] word && word.All(char.IsLower);
 
         // What a wrong split leaves of "ada@school.example,de|7b".
         static bool IsRest(string cell) =>

@@ -50,6 +50,8 @@ internal sealed partial record SheetTable(List<SheetRow> Titles, SheetRow? Headi
     public static bool IsEntry(SheetRow row) =>
         row.HasAtSign && (row.Cells.Length == 1 || row.FilledCells > 1 || !Sentence().IsMatch(string.Concat(row.Cells)));
 
+    public static bool IsMailHeading(string cell) => MailHeading().IsMatch(cell);
+
     public static bool NamesParents(string text) => Parents().IsMatch(text);
 
     /// <summary>Neither case, accents nor white space matter. A heading can have a line break.</summary>

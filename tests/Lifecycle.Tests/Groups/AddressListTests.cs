@@ -73,6 +73,10 @@ public sealed class AddressListTests
     [InlineData("To: A <a@x.de>; B <b@x.de>\nCc: C <c@x.de>; D <d@x.de>", null, "1 a@x.de, 1 b@x.de, 2 c@x.de, 2 d@x.de")]
     [InlineData("Cy Dorn Cy.Dorn@x.de\nLu van Berg lu.berg@x.de", null, "1 Cy.Dorn@x.de, 2 lu.berg@x.de")]
     [InlineData("Email|Class\na@x.co,uk|7b\nb@x.co,uk|7b", "1", "1 header, 2 invalid, 3 invalid")]
+    [InlineData("Class;Email\n7b;Ada,berg@x.de\n7b;Ben,cole@x.de", null, "1 header, 2 invalid, 3 invalid")]
+    [InlineData("Class;Pupil\n7b;ada,berg@x.de\n7b;ben, cole@x.de", null, "1 header, 2 invalid, 3 invalid")]
+    [InlineData("7b, ask k@x.de\t\nN\tEmail\nA\tada, b@x.de\nB, C\tben;c@x.de", "Email", "1 header, 2 header, 3 invalid, 4 invalid")]
+    [InlineData("Email, private;Name\na@x.de;Ada\nb@x.de;Ben", null, "1 header, 2 a@x.de, 3 b@x.de")]
     public void Every_line_is_accounted_for(string text, string? column, string expected) =>
         Assert.Equal(
             expected,
