@@ -22,7 +22,7 @@ internal static class ChunkStoreResources
             isOpen ? null : builder.AddSecret($"{role}-credential", minLength: 44);
         var (credential, writer) = (Credential("node"), Credential("writer"));
         var metadata = builder
-            .AddProject<Projects.Storage_Metadata>("storage-metadata")
+            .AddProgram<Projects.Storage_Metadata>("storage-metadata")
             .WithServiceEndpoint(MetadataPort)
             .WithIconName("DatabaseLink")
             .WithDatabase(database)
@@ -43,7 +43,7 @@ internal static class ChunkStoreResources
         {
             var name = $"storage-node-{i}";
             var node = builder
-                .AddProject<Projects.Storage_Node>(name)
+                .AddProgram<Projects.Storage_Node>(name)
                 .WithServiceEndpoint(PortOf(i))
                 .WithParentRelationship(metadata)
                 .StartsAfter(metadata)
@@ -57,7 +57,7 @@ internal static class ChunkStoreResources
         }
 
         builder
-            .AddProject<Projects.Smart_Client>("smart-client")
+            .AddProgram<Projects.Smart_Client>("smart-client")
             .WithServiceEndpoint(PlayerPort, health: "/health")
             .WithParentRelationship(metadata)
             .StartsAfter(metadata)

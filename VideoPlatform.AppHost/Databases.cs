@@ -13,7 +13,7 @@ internal static class Databases
         params DatabaseAddress[] databases
     )
     {
-        var migrations = builder.AddProject<Projects.VideoPlatform_Migrations>("migrations").WithIconName("DatabaseArrowUp");
+        var migrations = builder.AddProgram<Projects.VideoPlatform_Migrations>("migrations").WithIconName("DatabaseArrowUp");
         return databases.Aggregate(migrations, (step, database) => step.WithReference(database.Owner).WaitFor(database.Owner));
     }
 

@@ -24,7 +24,7 @@ internal static class LiveStreamResources
         Action<IResourceBuilder<ProjectResource>> configure
     )
     {
-        var api = builder.AddProject<Projects.Live_Api>("live-api").WithServiceEndpoint().WithIconName("Live");
+        var api = builder.AddProgram<Projects.Live_Api>("live-api").WithServiceEndpoint().WithIconName("Live");
         // azd publishes only HTTP, so inputs can only be pulled there.
         var ingest = builder.IsForAzure() ? null : builder.AddIngest(api);
         var (ingestUrl, pullUrl) = ingest is null ? (ReferenceExpression.Empty, ReferenceExpression.Empty) : UrlsOf(ingest);
@@ -87,7 +87,7 @@ internal static class LiveStreamResources
     {
         var port = builder.ExecutionContext.IsPublishMode ? RtmpPort : builder.FixedPort(RtmpPort);
         var ingest = builder
-            .AddProject<Projects.Live_Ingest>("ingest")
+            .AddProgram<Projects.Live_Ingest>("ingest")
             .WithServiceEndpoint()
             .WithStateVolume()
             .WithEnvironment("LIVE_API", api.GetEndpoint("http").Property(EndpointProperty.HostAndPort))

@@ -44,7 +44,7 @@ internal static class Replicas
         string[] names = builder.ExecutionContext.IsPublishMode ? [name] : [.. Enumerable.Range(1, count).Select(i => $"{name}-{i}")];
         List<IResourceBuilder<ProjectResource>> replicas =
         [
-            .. names.Select(each => builder.AddProject<TProject>(each).WithServiceEndpoint()),
+            .. names.Select(each => builder.AddProgram<TProject>(each).WithServiceEndpoint()),
         ];
         replicas.ForEach(configure);
         return replicas;

@@ -176,7 +176,7 @@ internal static class RunMode
         catch (Exception exception)
         {
             var reason = exception is DistributedApplicationException ? exception.Message : $"a part of the AppHost failed. {exception}";
-            await Console.Error.WriteLineAsync($"The platform is stopping because {reason}");
+            Console.Error.WriteLine($"The platform is stopping because {reason}");
             Environment.ExitCode = 2;
             life.StopApplication();
         }

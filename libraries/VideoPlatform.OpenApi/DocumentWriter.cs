@@ -110,7 +110,7 @@ public sealed class DocumentWriter(OpenApiDocument document, Schemas schemas)
         var text = string.Join(' ', problems.Select(problem => $"`{problem.Type}`: {problem.Title}"));
         BodyDoc body = new("application/problem+json", typeof(ProblemBody));
         var response = await ResponseAsync(doc, new("", text, body, doc.IsRateLimited ? [.. headers, .. Headers.RateLimits] : headers));
-        response.Content?[body.MediaType].Examples = problems.ToDictionary(problem => problem.Code, ExampleOf);
+        (response.Content?[body.MediaType] as OpenApiMediaType)?.Examples = problems.ToDictionary(problem => problem.Code, ExampleOf);
         if (problems is not [var only] || response.Content is null)
         {
             return response;
@@ -121,7 +121,7 @@ public sealed class DocumentWriter(OpenApiDocument document, Schemas schemas)
         return new OpenApiResponseReference(id, document);
     }
 
-    private async Task<Dictionary<string, OpenApiMediaType>> ContentAsync(BodyDoc body)
+    private async Task<Dictionary<string, IOpenApiMediaType>> ContentAsync(BodyDoc body)
     {
         var schema = body.Type is { } type
             ? await schemas.OfAsync(type)
@@ -144,7 +144,7 @@ public sealed class DocumentWriter(OpenApiDocument document, Schemas schemas)
         var example = body is { MediaType: BodyDoc.Json, Example: { } json } ? JsonNode.Parse(json) : body.Example;
         return new()
         {
-            [body.MediaType] = new() { Schema = schema, Example = example },
+            [body.MediaType] = new OpenApiMediaType { Schema = schema, Example = example },
         };
     }
 

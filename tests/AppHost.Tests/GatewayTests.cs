@@ -511,10 +511,7 @@ public sealed class GatewayTests(GatewayFixture gateway) : IClassFixture<Gateway
         await client.ConnectAsync(new($"ws://{gateway.Http.BaseAddress!.Authority}/video/1/status/stream"), Ct);
         var buffer = new byte[100];
         var message = await client.ReceiveAsync(buffer, Ct);
-        Assert.Equal(
-            "READY",
-            JsonDocument.Parse(Encoding.UTF8.GetString(buffer, 0, message.Count)).RootElement.GetProperty("state").GetString()
-        );
+        Assert.Equal("READY", JsonElement.Parse(buffer.AsSpan(0, message.Count)).GetProperty("state").GetString());
         Assert.Equal(WebSocketCloseStatus.NormalClosure, (await client.ReceiveAsync(buffer, Ct)).CloseStatus);
     }
 

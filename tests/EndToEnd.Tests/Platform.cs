@@ -14,7 +14,7 @@ using VideoPlatform.Data;
 [assembly: System.Runtime.Versioning.SupportedOSPlatform("linux")]
 [assembly: AssemblyFixture(typeof(Platform))]
 [assembly: Trait("Category", "Thorough")] // starting the platform takes longer than most other assemblies do
-[assembly: CollectionBehavior(DisableTestParallelization = true)] // tests stop and kill parts of the shared platform
+[assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.None)] // tests stop and kill parts of the shared platform
 
 namespace EndToEnd.Tests;
 

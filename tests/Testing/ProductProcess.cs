@@ -10,7 +10,7 @@ public sealed class ProductProcess : IAsyncDisposable
     private readonly ConcurrentQueue<string> _lines = new();
 
     /// <param name="program">The path of its assembly.</param>
-    /// <param name="environment">Variables in addition to the test's own.</param>
+    /// <param name="environment">Variables in addition to the test's own. DOTNET_ROOT chooses the runtime.</param>
     public ProductProcess(string program, IEnumerable<string> arguments, params IEnumerable<(string Name, string Value)> environment)
         : this([], program, arguments, environment) { }
 
@@ -22,14 +22,16 @@ public sealed class ProductProcess : IAsyncDisposable
         IEnumerable<(string Name, string Value)> environment
     )
     {
-        string[] command = [.. launcher, "dotnet", "exec", program, .. arguments];
-        ProcessStartInfo start = new(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true };
+        ProcessStartInfo start = new() { RedirectStandardOutput = true, RedirectStandardError = true };
         start.Environment.Remove("ASPNETCORE_URLS"); // it would override the program's own settings
         foreach (var (name, value) in environment)
         {
             start.Environment[name] = value;
         }
 
+        string[] command = [.. launcher, $"{start.Environment["DOTNET_ROOT"]}/dotnet", "exec", program, .. arguments];
+        start.FileName = command[0];
+        Array.ForEach(command[1..], start.ArgumentList.Add);
         _process = Process.Start(start)!;
         _process.OutputDataReceived += (_, line) => _lines.Enqueue(line.Data ?? "");
         _process.ErrorDataReceived += (_, line) => _lines.Enqueue(line.Data ?? "");

@@ -16,6 +16,9 @@ public static class TestPrograms
             "bin/python3"
         );
 
+    /// <summary>The folder of the .NET that runs the tests.</summary>
+    public static string DotnetRoot => Environment.GetEnvironmentVariable("DOTNET_ROOT")!;
+
     /// <summary>Debian has no package of helm, so there is only the pinned one.</summary>
     public static bool HasHelm => !PinnedPrograms.PrefersDistribution && PinnedPrograms.PrefixOf(Repository.Root, "helm") is not null;
 

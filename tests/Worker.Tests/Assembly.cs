@@ -1,4 +1,4 @@
 [assembly: AssemblyFixture(typeof(Servers))]
 
 // Each broadcast needs a worker, two ffmpeg processes and a broadcaster in real time.
-[assembly: CollectionBehavior(DisableTestParallelization = true)]
+[assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.None)]

@@ -20,7 +20,7 @@ internal static class BackupTool
         if (arguments.Length == 0 || arguments.Contains("--help"))
         {
             using StreamReader help = new(typeof(BackupTool).Assembly.GetManifestResourceStream("help.txt")!);
-            await output.WriteAsync(await help.ReadToEndAsync(ct));
+            output.Write(await help.ReadToEndAsync(ct));
             return arguments.Length == 0 ? CommandException.WrongArguments : 0;
         }
 
@@ -52,12 +52,12 @@ internal static class BackupTool
         }
         catch (CommandException exception)
         {
-            await output.WriteLineAsync(exception.Message);
+            output.WriteLine(exception.Message);
             return exception.ExitCode;
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
-            await output.WriteLineAsync("Interrupted.");
+            output.WriteLine("Interrupted.");
             return Interrupted;
         }
         catch (Exception exception)
@@ -71,7 +71,7 @@ internal static class BackupTool
                         or PostgresException
             )
         {
-            await output.WriteLineAsync($"Failed: {exception.Message}");
+            output.WriteLine($"Failed: {exception.Message}");
             return CommandException.Failed;
         }
     }

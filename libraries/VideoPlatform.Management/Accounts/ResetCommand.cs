@@ -22,7 +22,7 @@ public static class ResetCommand
             || settings.GetConnectionString("videodb") is not { } connection
         )
         {
-            await Console.Error.WriteLineAsync(
+            Console.Error.WriteLine(
                 $"Usage: {Name} EMAIL [{FactorFlag}], with Upload.Api's ConnectionStrings__videodb in the environment."
             );
             return 2;
@@ -46,17 +46,15 @@ public static class ResetCommand
             SecondFactorStore factors = new(database);
             if (args is [_, FactorFlag] && await factors.RemoveAsync(user.Id, SecondFactorStore.Reset, ct))
             {
-                await Console.Error.WriteLineAsync("The second factor was removed. Set it up again after the next sign-in.");
+                Console.Error.WriteLine("The second factor was removed. Set it up again after the next sign-in.");
             }
             else if (await factors.FindAsync(user.Id, ct) is not null)
             {
-                await Console.Error.WriteLineAsync(
-                    $"The link asks for a code. If the app and the recovery codes are lost, add {FactorFlag}."
-                );
+                Console.Error.WriteLine($"The link asks for a code. If the app and the recovery codes are lost, add {FactorFlag}.");
             }
 
-            await Console.Error.WriteLineAsync($"Open this link within an hour to choose a password for {user.Email} and sign in:");
-            await Console.Out.WriteLineAsync(issued.UrlAt(settings[$"{AccountOptions.Section}:{nameof(AccountOptions.PublicUrl)}"] ?? ""));
+            Console.Error.WriteLine($"Open this link within an hour to choose a password for {user.Email} and sign in:");
+            Console.Out.WriteLine(issued.UrlAt(settings[$"{AccountOptions.Section}:{nameof(AccountOptions.PublicUrl)}"] ?? ""));
             return 0;
         }
         catch (NpgsqlException exception)
@@ -67,7 +65,7 @@ public static class ResetCommand
 
     private static async Task<int> FailAsync(string message)
     {
-        await Console.Error.WriteLineAsync(message);
+        Console.Error.WriteLine(message);
         return 1;
     }
 }

@@ -45,7 +45,7 @@ public sealed class MailSender(IOptions<MailOptions> options, MailTokens tokens,
                 : Task.CompletedTask
             );
             step = "Sending the mail";
-            await client.SendAsync(message, within.Token);
+            await client.SendAsync(new SmtpSendRequest(message), within.Token);
         }
         catch (Exception exception) when (!ct.IsCancellationRequested) // sockets, TLS, SASL and SMTP share no base exception
         {

@@ -58,12 +58,13 @@ internal sealed class OlderPlatform : IAsyncDisposable
         return account;
     }
 
-    /// <param name="program">Default: this build's.</param>
+    /// <param name="program">The earlier version's. Default: this build's.</param>
     public ProductProcess StartMigrations(string? program = null) =>
         new(
             program ?? Repository.ProgramOf("VideoPlatform.Migrations"),
             [],
             [
+                .. program is null ? [] : _version.Programs,
                 .. PlatformDatabase.All.Select(each => ($"ConnectionStrings__{each.Name}", ConnectionStringOf(each))),
                 .. PlatformDatabase
                     .All.SelectMany(each => each.Roles)
@@ -154,7 +155,7 @@ internal sealed class OlderPlatform : IAsyncDisposable
     private IEnumerable<(string Name, string Value)> Settings() =>
         [
             .. AppHostProcess.FreeDashboardPorts(),
-            _version.Programs,
+            .. _version.Programs,
             ("GATEWAY_CACHE", "off"), // every segment comes from a replica
             ("Gateway__RequestsPerSecond", "100000"),
             ("Worker__LivePixelsPerSecond", "20000000"), // set, because measuring it would take a slot's time

@@ -1,4 +1,5 @@
 using AppHost.Tests.Releases;
+using VideoPlatform.AppHost.Servers;
 
 namespace AppHost.Tests.Deployments;
 
@@ -25,18 +26,25 @@ internal sealed class PreviousVersion : IDisposable
     private PreviousVersion(string folder) =>
         (_folder, _lock) = (folder, new($"{folder}.lock", FileMode.Create, FileAccess.Write, FileShare.None));
 
-    /// <summary>Its PATH. Versions without pinned programs need the distribution's servers, and its ffmpeg 5.1.</summary>
-    public (string Name, string Value) Programs =>
-        (
-            "PATH",
-            string.Join(
-                ':',
-                Environment
-                    .GetEnvironmentVariable("PATH")!
-                    .Split(':')
-                    .Where(bin => Directory.Exists($"{_folder}/scripts/programs") || !Directory.Exists($"{bin}/../conda-meta"))
-            )
-        );
+    /// <summary>The folder of the .NET that builds and runs it.</summary>
+    public string DotnetRoot => DotnetRootOf(File.ReadAllText($"{_folder}/global.json"));
+
+    /// <summary>Its environment. Versions without pinned programs need the distribution's servers, and its ffmpeg 5.1.</summary>
+    public (string Name, string Value)[] Programs =>
+        [
+            ("DOTNET_ROOT", DotnetRoot),
+            (
+                "PATH",
+                string.Join(
+                    ':',
+                    Environment
+                        .GetEnvironmentVariable("PATH")!
+                        .Split(':')
+                        .Where(bin => Directory.Exists($"{_folder}/scripts/programs") || !Directory.Exists($"{bin}/../conda-meta"))
+                        .Prepend(DotnetRoot)
+                )
+            ),
+        ];
 
     /// <summary>Whether the version has its own orchestrator instead of Aspire's, as 3dc216e does.</summary>
     public bool HasLocalEngine => Directory.Exists(Path.Combine(_folder, "LocalHosting"));
@@ -64,10 +72,12 @@ internal sealed class PreviousVersion : IDisposable
             folder=$(mktemp -d)
             trap 'rm -rf "$folder"' EXIT
             git archive $0 | tar -x -C "$folder"
+            export DOTNET_ROOT=$1 PATH=$1:$PATH
             (cd "$folder" && scripts/setup && VERSION=$0 deploy/build)
             """;
         var commit = (await RunAsync(Repository.Root, "git", "rev-parse", "--short=8", $"{await NameAsync()}^{{commit}}")).Trim();
-        await Scripts.RunAsync(Repository.Root, "bash", ["-euo", "pipefail", "-c", Build, commit], TimeSpan.FromMinutes(20));
+        var dotnet = DotnetRootOf(await RunAsync(Repository.Root, "git", "show", $"{commit}:global.json"));
+        await Scripts.RunAsync(Repository.Root, "bash", ["-euo", "pipefail", "-c", Build, commit, dotnet], TimeSpan.FromMinutes(20));
         return commit;
     }
 
@@ -108,12 +118,17 @@ internal sealed class PreviousVersion : IDisposable
         {
             if (names.Contains(Path.GetFileNameWithoutExtension(project)))
             {
-                await RunAsync(_folder, ["dotnet", "build", project, .. options]);
+                await RunWithItsDotnetAsync(["dotnet", "build", project, .. options]);
             }
         }
     }
 
     public void Dispose() => _lock.Dispose();
+
+    private static string DotnetRootOf(string globalJson) =>
+        !globalJson.Contains("\"10.", StringComparison.Ordinal) ? TestPrograms.DotnetRoot
+        : PinnedPrograms.PrefixOf(Repository.Root, "dotnet-10") is { } prefix ? $"{prefix}/lib/dotnet"
+        : throw new InvalidOperationException("This version needs .NET 10. Run: scripts/setup --tests --soak");
 
     private static async Task<string> NameAsync()
     {
@@ -137,7 +152,7 @@ internal sealed class PreviousVersion : IDisposable
 
         if (Directory.Exists($"{_folder}/scripts/programs"))
         {
-            await RunAsync(_folder, "scripts/setup"); // links the programs that it has pinned
+            await RunWithItsDotnetAsync("scripts/setup"); // links the programs that it has pinned
         }
 
         foreach (var kept in Directory.GetFiles($"{_folder}/artifacts/bin", $"*{KeptEnding}", SearchOption.AllDirectories))
@@ -145,6 +160,9 @@ internal sealed class PreviousVersion : IDisposable
             File.Move(kept, kept[..^KeptEnding.Length], overwrite: true);
         }
     }
+
+    private Task<string> RunWithItsDotnetAsync(params IEnumerable<string> command) =>
+        RunAsync(_folder, [$"DOTNET_ROOT={DotnetRoot}", $"PATH={DotnetRoot}:{Environment.GetEnvironmentVariable("PATH")}", .. command]);
 
     /// <summary>Without the folder for artifacts that ./test has set.</summary>
     private static Task<string> RunAsync(string folder, params IEnumerable<string> command) =>

@@ -16,10 +16,11 @@ internal sealed class ReplacedServices(PreviousVersion previous, string state, I
 
     /// <summary>Restarts services together as this build's programs, and waits until they are ready.</summary>
     public Task UpgradeAsync(params (string Project, string Resource)[] services) =>
-        ReplaceAsync(services, project => Path.ChangeExtension(Repository.ProgramOf(project), null));
+        ReplaceAsync(services, TestPrograms.DotnetRoot, project => Path.ChangeExtension(Repository.ProgramOf(project), null));
 
     /// <summary>Restarts upgraded services as the previous version's programs.</summary>
-    public Task DowngradeAsync(params (string Project, string Resource)[] services) => ReplaceAsync(services, KeptProgramOf);
+    public Task DowngradeAsync(params (string Project, string Resource)[] services) =>
+        ReplaceAsync(services, previous.DotnetRoot, KeptProgramOf);
 
     /// <summary>Starts the previous version's program beside an upgraded service, with that one's settings.</summary>
     public ProductProcess StartPrevious((string Project, string Resource) service) =>
@@ -32,6 +33,7 @@ internal sealed class ReplacedServices(PreviousVersion previous, string state, I
                     .Select(variable => variable.Split('=', 2))
                     .Where(pair => pair[0] != "STATE_DIRECTORY")
                     .Select(pair => (pair[0], pair[1])),
+                ("DOTNET_ROOT", previous.DotnetRoot),
                 ("STATE_DIRECTORY", Directory.CreateDirectory($"{state}/data/previous-{service.Resource}").FullName),
             ]
         );
@@ -40,11 +42,11 @@ internal sealed class ReplacedServices(PreviousVersion previous, string state, I
 
     private string KeptProgramOf(string project) => previous.ProgramOf(project) + PreviousVersion.KeptEnding;
 
-    private async Task ReplaceAsync((string Project, string Resource)[] services, Func<string, string> programOf)
+    private async Task ReplaceAsync((string Project, string Resource)[] services, string dotnetRoot, Func<string, string> programOf)
     {
         foreach (var (project, resource) in services)
         {
-            await StopAsync(project, resource, programOf(project));
+            await StopAsync(project, resource, dotnetRoot, programOf(project));
         }
 
         foreach (var (project, resource) in services)
@@ -55,7 +57,7 @@ internal sealed class ReplacedServices(PreviousVersion previous, string state, I
         }
     }
 
-    private async Task StopAsync(string project, string resource, string program)
+    private async Task StopAsync(string project, string resource, string dotnetRoot, string program)
     {
         var executable = previous.ProgramOf(project);
         if (!File.Exists(KeptProgramOf(project)))
@@ -64,7 +66,7 @@ internal sealed class ReplacedServices(PreviousVersion previous, string state, I
         }
 
         var script = $"{executable}.new";
-        await File.WriteAllTextAsync(script, $"#!/bin/sh\nexec '{program}' \"$@\"\n", Ct);
+        await File.WriteAllTextAsync(script, $"#!/bin/sh\nexport DOTNET_ROOT='{dotnetRoot}'\nexec '{program}' \"$@\"\n", Ct);
         File.SetUnixFileMode(script, (UnixFileMode)0b111_101_101);
         File.Move(script, executable, overwrite: true);
 

@@ -32,7 +32,7 @@ internal sealed class ServiceSurface : IStartupFilter
         {
             var isWork = each.ServiceType == typeof(IHostedService) && each.ImplementationType?.Name != "GenericWebHostService";
             var isListener = each.ServiceType == typeof(IConfigureOptions<KestrelServerOptions>) && each.ImplementationType is null;
-            var isValidation = each.ServiceType == typeof(IStartupValidator) || each.ServiceType.Name == typeof(IValidateOptions<>).Name;
+            var isValidation = each.ServiceType.Name is "IStartupValidator" or nameof(IAsyncStartupValidator) or "IValidateOptions`1";
             if (isWork || isListener || isValidation)
             {
                 services.Remove(each);

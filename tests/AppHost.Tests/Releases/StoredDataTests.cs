@@ -14,7 +14,7 @@ public sealed class StoredDataTests : IAsyncLifetime
 
     public StoredDataTests() => File.SetUnixFileMode(_root.FullName, (UnixFileMode)0b111_001_001); // for the servers' accounts
 
-    private static string CurrentTool => Repository.ProgramOf("VideoPlatform.Backup");
+    private static string[] CurrentTool => ["dotnet", Repository.ProgramOf("VideoPlatform.Backup")];
 
     private string OldState => Path.Combine(_root.FullName, "old");
 
@@ -100,14 +100,14 @@ public sealed class StoredDataTests : IAsyncLifetime
                 ["--ephemeral", "--Replicas:processing-worker=2"],
                 release.Programs
             )
-            : Start(release.AppHost, OldState, [], [release.Programs, .. isNumbered ? StoredSchool.AdminSettings : []]);
+            : Start(release.AppHost, OldState, [], [.. release.Programs, .. isNumbered ? StoredSchool.AdminSettings : []]);
         var endpoints = await platform.HealthyAsync();
         ReleaseRecords.Check(commit, ReleaseRecords.EndpointsFile, ShapesOf(platform));
         var data = await StoredData.WriteAsync(endpoints, commit, _paused);
         await (isNumbered ? _school.WriteAsync(new(endpoints["gateway"]), owner => StoredData.UploadAsync(owner)) : Task.CompletedTask);
         if (release.BackupTool is { } tool)
         {
-            await RunAsync(tool, platform, OldState, "backup", Backups);
+            await RunAsync([$"{release.DotnetRoot}/dotnet", tool], platform, OldState, "backup", Backups);
         }
 
         return data;
@@ -141,11 +141,11 @@ public sealed class StoredDataTests : IAsyncLifetime
 
     private static IEnumerable<Promise> ShapesOf(AppHostProcess platform) => EndpointShapes.Of(File.ReadAllText(platform.EndpointsFile));
 
-    private static Task<string> RunAsync(string tool, AppHostProcess platform, string state, params string[] arguments) =>
+    private static Task<string> RunAsync(string[] tool, AppHostProcess platform, string state, params string[] arguments) =>
         Scripts.RunAsync(
             state,
-            "dotnet",
-            ["exec", tool, .. arguments, "--state", state, "--endpoints", platform.EndpointsFile],
+            tool[0],
+            [.. tool[1..], .. arguments, "--state", state, "--endpoints", platform.EndpointsFile],
             Smoke.Within
         );
 }

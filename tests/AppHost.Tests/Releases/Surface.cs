@@ -82,6 +82,7 @@ internal static class Surface
                 version.ProgramOf(service),
                 [],
                 ("DOTNET_STARTUP_HOOKS", typeof(Surface).Assembly.Location),
+                ("DOTNET_ROLL_FORWARD", "Major"), // the hook needs this version's runtime
                 (ServiceSurface.FileVariable, file),
                 (ServiceSurface.ProjectsVariable, string.Join(' ', version.Projects)),
                 ("DOTNET_ENVIRONMENT", "Development"),

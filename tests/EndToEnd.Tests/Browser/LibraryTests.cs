@@ -148,7 +148,7 @@ public sealed class LibraryTests(Platform platform)
             // Other tests share this platform.
         }
 
-        var (first, last) = (pages[..5].Min(), pages[^5..].Min());
+        var (first, last) = (pages.Take(5).Min(), pages.TakeLast(5).Min());
         TestContext.Current.TestOutputHelper!.WriteLine($"A page takes {first:0} ms at first, {last:0} ms after a thousand videos.");
         Assert.InRange(last / first, 0, 4);
     }

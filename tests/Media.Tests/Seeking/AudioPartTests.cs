@@ -66,7 +66,7 @@ public sealed class AudioPartTests
     {
         var (whole, parts) = await EncodeAsync(await MakeAsync(container, "-c:a aac -copyts -map 0 -map 1 -map 1", audio));
         Assert.InRange(EndOfTone(parts) - EndOfTone(whole), -100, 100);
-        Assert.InRange(parts[(3 * Rate)..(19 * Rate)].Max(), 0, 0.001);
+        Assert.InRange(parts.Take((3 * Rate)..(19 * Rate)).Max(), 0, 0.001);
     }
 
     [Fact]

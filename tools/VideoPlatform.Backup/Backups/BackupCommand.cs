@@ -15,7 +15,7 @@ internal sealed class BackupCommand(PlatformStores stores, IBackupPlace place, T
         // 1. From here on, nothing is deleted that the snapshots refer to.
         await using var point = await PointInTime.TakeAsync(stores, ct);
         var backup = KnownBackup.At(point.Videos.At);
-        await output.WriteLineAsync($"Backup {backup.Name}: the platform as it is now. It goes on; only its cleanup waits.");
+        output.WriteLine($"Backup {backup.Name}: the platform as it is now. It goes on; only its cleanup waits.");
 
         // 2. The databases, and what they refer to.
         await using var plan = await ObjectPlan.OfAsync(point.Videos, stores.Objects, ct);
@@ -70,7 +70,7 @@ internal sealed class BackupCommand(PlatformStores stores, IBackupPlace place, T
             new(point.Videos.At, schemas, stores.AccountSecretMark, files, done.Count, done.Bytes, chunks, missing),
             ct
         );
-        await output.WriteLineAsync($"Backup {backup.Name} is complete: {done.Count:N0} objects and chunks.");
+        output.WriteLine($"Backup {backup.Name} is complete: {done.Count:N0} objects and chunks.");
         if (keep is { } count)
         {
             await Retention.ApplyAsync(place, count, output, ct);
@@ -78,7 +78,7 @@ internal sealed class BackupCommand(PlatformStores stores, IBackupPlace place, T
 
         foreach (var each in missing)
         {
-            await output.WriteLineAsync($"Not in the backup, because the platform has lost it: {each}.");
+            output.WriteLine($"Not in the backup, because the platform has lost it: {each}.");
         }
 
         return missing.Count == 0 ? 0 : CommandException.Failed;
@@ -101,7 +101,7 @@ internal sealed class BackupCommand(PlatformStores stores, IBackupPlace place, T
             },
             ct
         );
-        await output.WriteLineAsync(
+        output.WriteLine(
             $"""
             Objects: {plan.Count:N0} with {plan.Bytes:N0} bytes; to be copied: {copied.Count:N0} with {copied.Sum():N0} bytes.
             Chunks: {chunks:N0} with {chunkBytes:N0} bytes; those that an earlier backup has are not copied again.
@@ -132,7 +132,7 @@ internal sealed class BackupCommand(PlatformStores stores, IBackupPlace place, T
             async dump => written = await WriteAsync(backup, Manifest.DumpOf(database), dump, ct),
             ct
         );
-        await output.WriteLineAsync($"Database {database.Name}: {written!.Bytes:N0} bytes");
+        output.WriteLine($"Database {database.Name}: {written!.Bytes:N0} bytes");
         return written;
     }
 

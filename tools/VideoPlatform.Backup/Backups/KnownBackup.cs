@@ -35,7 +35,7 @@ internal sealed record KnownBackup(string Name, bool IsComplete)
         var all = await ListAsync(place, ct);
         foreach (var cut in all.TakeWhile(backup => !backup.IsComplete && name is null))
         {
-            await output.WriteLineAsync($"Backup {cut.Name} is incomplete: it was cut off, or is still running. An older one is used.");
+            output.WriteLine($"Backup {cut.Name} is incomplete: it was cut off, or is still running. An older one is used.");
         }
 
         var found = all.Find(backup => name is null ? backup.IsComplete : backup.Name == name)

@@ -18,7 +18,7 @@ internal static class Retention
         foreach (var old in all.Except(kept))
         {
             await old.DeleteAsync(place, ct);
-            await output.WriteLineAsync($"Backup {old.Name} was deleted.");
+            output.WriteLine($"Backup {old.Name} was deleted.");
         }
 
         // Only eight bytes of each name's digest: if two names share them, an object stays too long.
@@ -40,7 +40,7 @@ internal static class Retention
             deleted += unneeded.Length;
         }
 
-        await output.WriteLineAsync($"{deleted:N0} objects that only deleted backups needed were deleted.");
+        output.WriteLine($"{deleted:N0} objects that only deleted backups needed were deleted.");
     }
 
     private static long MarkOf(string name) => BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(name)));

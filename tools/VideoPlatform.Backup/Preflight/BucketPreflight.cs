@@ -56,9 +56,9 @@ internal sealed class BucketPreflight(IAmazonS3 s3, string bucket, PreflightRepo
         }
 
         await RequireAsync("delete objects", "s3:DeleteObject", DeleteAsync);
-        await report.NoteAsync(!_objects.PutsConditionally, "No conditional PUT: each output costs one more request.");
-        await report.NoteAsync(!_objects.CopiesParts, "No UploadPartCopy: parallel tus uploads are joined through Upload.Api.");
-        await report.NoteAsync(!_objects.DeletesInBatches, "No DeleteObjects: each deleted object costs a request.");
+        report.Note(!_objects.PutsConditionally, "No conditional PUT: each output costs one more request.");
+        report.Note(!_objects.CopiesParts, "No UploadPartCopy: parallel tus uploads are joined through Upload.Api.");
+        report.Note(!_objects.DeletesInBatches, "No DeleteObjects: each deleted object costs a request.");
         await new BucketRulesPreflight(s3, bucket, report).RunAsync(sessionHours);
     }
 

@@ -32,13 +32,13 @@ internal static class PreflightCommand
 
         await CheckAsync("RabbitMQ", "messaging", text => BrokerPreflight.RunAsync(text, report));
         await CheckAsync("S3", "storage", text => BucketPreflight.RunAsync(text, sessionHours, report));
-        await output.WriteLineAsync($"Failed: {report.Failures}. Warnings: {report.Warnings}.");
+        output.WriteLine($"Failed: {report.Failures}. Warnings: {report.Warnings}.");
         return report.Failures == 0 ? 0 : CommandException.Failed;
 
         async Task CheckAsync(string store, string name, Func<string, Task> check)
         {
             var text = Given(name);
-            await output.WriteLineAsync($"{store} ({name}){(text is null ? ": no connection string, not checked" : "")}");
+            output.WriteLine($"{store} ({name}){(text is null ? ": no connection string, not checked" : "")}");
             await (text is null ? Task.CompletedTask : check(text));
         }
     }

@@ -33,7 +33,13 @@ internal sealed class PreflightReport(TextWriter output, CancellationToken ct)
         Warnings += await RunAsync("warning", what, _ => advice, check) ? 0 : 1;
 
     /// <summary>Prints something that the platform adapts to.</summary>
-    public Task NoteAsync(bool applies, string text) => applies ? PrintAsync("note", text) : Task.CompletedTask;
+    public void Note(bool applies, string text)
+    {
+        if (applies)
+        {
+            Print("note", text);
+        }
+    }
 
     private async Task<bool> RunAsync(string verdict, string what, Func<Exception, string> advise, Func<CancellationToken, Task> check)
     {
@@ -41,20 +47,17 @@ internal sealed class PreflightReport(TextWriter output, CancellationToken ct)
         try
         {
             await check(within.Token);
-            await PrintAsync("ok", what);
+            Print("ok", what);
             return true;
         }
         catch (Exception exception) when (!ct.IsCancellationRequested)
         {
             var cause = exception is Amazon.Runtime.AmazonServiceException ? exception : exception.GetBaseException();
-            await PrintAsync(
-                verdict,
-                $"{what}: {(exception is OperationCanceledException ? "timeout" : cause.Message.ReplaceLineEndings(" "))}"
-            );
-            await PrintAsync("", advise(cause));
+            Print(verdict, $"{what}: {(exception is OperationCanceledException ? "timeout" : cause.Message.ReplaceLineEndings(" "))}");
+            Print("", advise(cause));
             return false;
         }
     }
 
-    private Task PrintAsync(string verdict, string text) => output.WriteLineAsync($"  {verdict, -8} {text}");
+    private void Print(string verdict, string text) => output.WriteLine($"  {verdict, -8} {text}");
 }

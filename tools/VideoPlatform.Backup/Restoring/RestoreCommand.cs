@@ -15,13 +15,13 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
     {
         var backup = await KnownBackup.FindAsync(place, line.Value("--at"), output, ct);
         var manifest = await backup.ReadAsync(place, ct);
-        await output.WriteLineAsync(
+        output.WriteLine(
             $"Backup {backup.Name}: as of {manifest.Point:u}, {manifest.Objects:N0} objects and chunks, {manifest.Bytes:N0} bytes."
         );
         await CheckAsync(manifest, line.Has("--replace"), ct);
         if (line.Has("--dry-run"))
         {
-            await output.WriteLineAsync("It can be restored. Nothing was changed. The command verify reads all of its files.");
+            output.WriteLine("It can be restored. Nothing was changed. The command verify reads all of its files.");
             return 0;
         }
 
@@ -37,11 +37,11 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
             await RestoredDatabase.CheckSessionsAsync(stores.Chunks, ct);
             foreach (var database in (RestoredDatabase[])[chunks, videos])
             {
-                await output.WriteLineAsync($"The database that was replaced is kept as {await database.ReplaceCurrentAsync(ct)}.");
+                output.WriteLine($"The database that was replaced is kept as {await database.ReplaceCurrentAsync(ct)}.");
             }
         }
 
-        await output.WriteLineAsync($"The platform is restored to {manifest.Point:u}. Comparing it:");
+        output.WriteLine($"The platform is restored to {manifest.Point:u}. Comparing it:");
         await using var restored = stores.Reopen();
         return await new PlatformCheck(restored, from: null, output).AfterRestoreAsync(ct);
     }
@@ -77,7 +77,7 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
 
         if (manifest.AccountSecret is { } mark && stores.AccountSecretMark is { } own && own != mark)
         {
-            await output.WriteLineAsync(
+            output.WriteLine(
                 "Accounts:Secret is not the one of the backup's platform. People can log in, but default API keys, stream keys and webhook "
                     + "secrets do not work. To keep them, start this platform with the old secret; see docs/administering/backup.md."
             );
@@ -85,7 +85,7 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
 
         foreach (var missing in manifest.Missing)
         {
-            await output.WriteLineAsync($"Not in the backup, because the platform had lost it: {missing}.");
+            output.WriteLine($"Not in the backup, because the platform had lost it: {missing}.");
         }
     }
 
@@ -99,7 +99,7 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
         await using var dump = await backup.OpenAsync(place, manifest.File(Manifest.DumpOf(database)), ct);
         var other = stores.ConnectionStringOf(PlatformDatabase.All.First(each => each != database));
         var restored = await RestoredDatabase.CreateAsync(database, stores.ConnectionStringOf(database), other, dump, ct);
-        await output.WriteLineAsync($"Database {database.Name}: restored beside the current one");
+        output.WriteLine($"Database {database.Name}: restored beside the current one");
         return restored;
     }
 
@@ -135,7 +135,7 @@ internal sealed class RestoreCommand(PlatformStores stores, IBackupPlace place, 
 
         foreach (var each in broken)
         {
-            await output.WriteLineAsync($"In the backup, {each}.");
+            output.WriteLine($"In the backup, {each}.");
         }
 
         if (broken.Count > 0 && !acceptsDamage)

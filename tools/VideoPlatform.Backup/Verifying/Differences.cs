@@ -23,7 +23,7 @@ internal sealed class Differences(TextWriter output, bool repairs, bool expectsL
         List<Repair> possible = [.. repair];
         if (!repairs)
         {
-            await output.WriteLineAsync($"{what}.{(possible.Count > 0 ? "" : " It cannot be repaired from the platform itself.")}");
+            output.WriteLine($"{what}.{(possible.Count > 0 ? "" : " It cannot be repaired from the platform itself.")}");
             return;
         }
 
@@ -34,17 +34,17 @@ internal sealed class Differences(TextWriter output, bool repairs, bool expectsL
                 if (await each.RunAsync(ct))
                 {
                     Interlocked.Increment(ref _repaired);
-                    await output.WriteLineAsync($"{what}. Repaired: {each.What}.");
+                    output.WriteLine($"{what}. Repaired: {each.What}.");
                     return;
                 }
             }
             catch (Exception exception) when (exception is InvalidDataException or ChunkUnavailableException || Outages.IsOutage(exception))
             {
-                await output.WriteLineAsync($"{what}. A repair failed: {exception.Message}.");
+                output.WriteLine($"{what}. A repair failed: {exception.Message}.");
             }
         }
 
-        await output.WriteLineAsync($"{what}. It was not repaired.");
+        output.WriteLine($"{what}. It was not repaired.");
     }
 
     /// <summary>For a file that nothing needs.</summary>
@@ -59,10 +59,10 @@ internal sealed class Differences(TextWriter output, bool repairs, bool expectsL
     {
         if (expectsLeftovers && _leftovers > 0)
         {
-            await output.WriteLineAsync($"Files that only the replaced databases need: {_leftovers:N0}. verify --repair deletes them.");
+            output.WriteLine($"Files that only the replaced databases need: {_leftovers:N0}. verify --repair deletes them.");
         }
 
-        await output.WriteLineAsync(
+        output.WriteLine(
             _found == 0 ? $"{compared}. There is no difference."
             : repairs ? $"{compared}. Differences: {_found:N0}; repaired: {_repaired:N0}."
             : $"{compared}. Differences: {_found:N0}. --repair repairs what can be repaired, with --from also from a backup."
