@@ -72,7 +72,7 @@ public sealed class S3Settings
             Timeout = TimeSpan.FromSeconds(_timeoutSeconds),
             MaxErrorRetry = 2,
         };
-        return _keys is null ? new(config) : new(_keys, config);
+        return _keys is null ? new PlainS3Client(config) : new PlainS3Client(_keys, config);
     }
 
     private static FormatException Wrong(string rule) => new($"The S3 connection string {rule} See docs/administering/stores.md.");

@@ -43,6 +43,7 @@ internal sealed class ProviderLimits(string provider, Uri store)
         {
             (_, "PUT") when isBucket && !CreatesBuckets => (403, "AccessDenied"),
             _ when headers["x-amz-content-sha256"].ToString().StartsWith("STREAMING", StringComparison.Ordinal) => (501, "NotImplemented"),
+            _ when query.ContainsKey("x-id") => (400, "InvalidArgument"),
             ("R2", "POST") when upload.Length > 0 && !HasEqualParts(upload) => (400, "InvalidPart"),
             ("B2", "PUT") when headers.IfNoneMatch.Count > 0 => (501, "NotImplemented"),
             ("GCS", "PUT") when headers.IfNoneMatch.Count > 0 || headers.ContainsKey("x-amz-copy-source-range") => (400, "NotImplemented"),
