@@ -181,8 +181,7 @@ internal static class ServerProcesses
             .Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
             .Single(a => string.Equals(a.Key, "DcpCliPath", StringComparison.OrdinalIgnoreCase))
             .Value!;
-        using var info = Process.Start(new ProcessStartInfo(dcp, "info") { RedirectStandardOutput = true, UseShellExecute = false })!;
-        using var answer = JsonDocument.Parse(info.StandardOutput.ReadToEnd());
-        return answer.RootElement.TryGetProperty("containers", out var containers) && containers.GetProperty("running").GetBoolean();
+        var answer = JsonElement.Parse(Process.RunAndCaptureText(dcp, ["info"]).StandardOutput);
+        return answer.TryGetProperty("containers", out var containers) && containers.GetProperty("running").GetBoolean();
     }
 }

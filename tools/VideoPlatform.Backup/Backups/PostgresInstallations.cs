@@ -46,8 +46,7 @@ internal static partial class PostgresInstallations
     {
         try
         {
-            using var process = Process.Start(new ProcessStartInfo(file, "--version") { RedirectStandardOutput = true })!;
-            var version = MajorVersion().Match(await process.StandardOutput.ReadToEndAsync(ct));
+            var version = MajorVersion().Match((await Process.RunAndCaptureTextAsync(file, ["--version"], ct)).StandardOutput);
             return version.Success ? int.Parse(version.ValueSpan, CultureInfo.InvariantCulture) : 0;
         }
         catch (Win32Exception)
