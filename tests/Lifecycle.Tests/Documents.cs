@@ -109,7 +109,8 @@ public sealed partial class Documents
             var references = XDocument
                 .Load(project)
                 .Descendants("ProjectReference")
-                .Select(reference => Path.GetFileNameWithoutExtension((string)reference.Attribute("Include")!))
+                .Attributes("Include")
+                .Select(path => Path.GetFileNameWithoutExtension(path.Value))
                 .Order(StringComparer.Ordinal)
                 .ToList();
             var arrows = references.Count > 0 ? $" --> {string.Join(" & ", references)}" : "";

@@ -16,6 +16,23 @@ public sealed class ActionTests(Site site) : IClassFixture<Site>
         Assert.DoesNotContain(site.Asked, asked => asked.Method == "DELETE");
     }
 
+    /// <summary>Over plain HTTP, browsers send no Sec-Fetch-Site, and the framework would compare Origin with the proxy's Host.</summary>
+    [Fact]
+    public async Task A_form_with_the_page_s_token_is_accepted_behind_a_proxy_that_changes_the_host()
+    {
+        site.Answer("/api/v1/auth/login", 200, """{"token":"new-token"}""");
+        site.Http.DefaultRequestHeaders.Add("Origin", "http://video.school.example:8080");
+        try
+        {
+            using var answer = await site.PostAsync("/web/sign-in", "/sign-in", ("email", "a@b.c"), ("password", "p"));
+            Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        }
+        finally
+        {
+            site.Http.DefaultRequestHeaders.Remove("Origin");
+        }
+    }
+
     [Fact]
     public async Task Signing_in_keeps_the_token_from_scripts_and_other_sites()
     {

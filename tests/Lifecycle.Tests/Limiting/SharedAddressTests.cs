@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 using VideoPlatform.Accounts;
 
@@ -15,7 +16,7 @@ public sealed class SharedAddressTests(Servers servers)
     {
         await using var store = await servers.CreateStoreAsync(Ct);
         await using var host = await ApiHost.StartAsync(store, builder =>
-            builder.Services.AddSingleton(Options.Create(new RateLimitOptions()))
+            builder.Services.RemoveAll<IConfigureOptions<RateLimitOptions>>()
         );
 
         var pupils = await Task.WhenAll(Enumerable.Range(0, 40).Select(_ => host.RegisterAsync(Ct)));

@@ -37,7 +37,13 @@ public sealed class TelemetryTests(Servers servers) : IAsyncLifetime
         var trace = ActivityTraceId.CreateRandom();
         using MultipartFormDataContent form = new() { { new StringContent("not quite a video"), "file", "a.mp4" } };
         await SendAsync(HttpMethod.Post, "/upload", trace, form);
-        string[] expected = ["Server POST /upload", "Client PUT", "Internal processing.work relay", "Producer publish task.runnable"];
+        string[] expected =
+        [
+            "Server POST /upload",
+            "Client PUT",
+            "Internal processing.work relay",
+            "Producer publish processing.work:task.runnable",
+        ];
         await Poll.UntilAsync(
             () => string.Join("; ", expected.Except(NamesOf(trace))),
             missing => missing == "",
