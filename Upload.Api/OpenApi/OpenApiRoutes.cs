@@ -20,7 +20,7 @@ internal static class OpenApiRoutes
                 .AllowAnonymous()
                 .WithTags("Monitoring")
                 .Describe(id, $"Get the OpenAPI document of {subject}")
-                .Returns<JsonElement>(200, "OpenAPI 3.1.", """{"openapi":"3.1.1"}""");
+                .Returns<JsonElement>(200, "OpenAPI 3.1.", """{"openapi":"3.1.2"}""");
 
         // The API reference for people. It loads no assets from third parties and sends them no data.
         routes
@@ -31,6 +31,7 @@ internal static class OpenApiRoutes
                     .DisableAgent()
                     .DisableMcp()
                     .HideDeveloperTools()
+                    .HideOpenInAiLinks()
                     .AddHeadContent(ReferenceHead.Html)
                     .AddDocument("platform", "VideoPlatform", "/openapi.json")
             )

@@ -37,6 +37,7 @@ internal static class RunMode
         }
 
         builder.Configuration["DcpPublisher:WaitForResourceCleanup"] = "true"; // otherwise a quick restart finds its old servers
+        builder.Configuration["ASPIRE_DASHBOARD_TELEMETRY_OPTOUT"] ??= "true"; // it would report the machine and its use to Microsoft
         builder.Configuration[StartReport.FileSetting] ??= Path.Combine(StateFolder.Of(builder), "endpoints.json"); // for scripts/backup
         if (builder.RunsProcesses())
         {

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Text.Json.Nodes;
 using AppHost.Tests.Deployments;
@@ -44,6 +45,12 @@ public sealed class MinimalRunTests
         using HttpClient browser = new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
         using var login = await browser.GetAsync(link, Ct);
         Assert.Equal("/", login.Headers.Location?.OriginalString);
+
+        var dashboard = Process
+            .GetProcessesByName("Aspire.Dashboard")
+            .Select(process => File.ReadAllText($"/proc/{process.Id}/environ").Split('\0'))
+            .Single(variables => variables.Any(variable => variable.EndsWith($"={link.Split("?t=")[1]}", StringComparison.Ordinal)));
+        Assert.Contains("ASPIRE_DASHBOARD_TELEMETRY_OPTOUT=true", dashboard);
     }
 
     /// <summary>The dashboard names a span's peer after a resource with the same address.</summary>
