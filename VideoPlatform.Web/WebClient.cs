@@ -66,7 +66,7 @@ public static class WebClient
 
         // 2. Pages, files, forms.
         app.MapStaticAssets();
-        app.MapRazorComponents<App>().AllowHead();
+        app.MapRazorComponents<App>();
         app.MapActions();
         app.MapLanguageActions();
         app.MapScriptTexts();

@@ -3,7 +3,9 @@ using System.Reflection;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Components.Endpoints;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.StaticAssets;
@@ -59,8 +61,15 @@ internal sealed class ServiceSurface : IStartupFilter
         from endpoint in source.Endpoints.OfType<RouteEndpoint>()
         where endpoint.Metadata.GetMetadata<StaticAssetDescriptor>() is null
         let path = Surface.Pattern(@"\{[^/]*\}").Replace(endpoint.RoutePattern.RawText!.Trim('/'), "{}")
-        from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods is { Count: > 0 } methods ? methods : ["any"]
+        from method in MethodsOf(endpoint.Metadata)
         select new Promise($"route {_service} /{path}", method);
+
+    /// <summary>This runtime gives every page HEAD. A release that was built for .NET 10 did not have that.</summary>
+    private static IEnumerable<string> MethodsOf(EndpointMetadataCollection endpoint) =>
+        endpoint.GetMetadata<HttpMethodMetadata>()?.HttpMethods is not { Count: > 0 } methods ? ["any"]
+        : endpoint.GetMetadata<ComponentTypeMetadata>() is not null && AppContext.TargetFrameworkName == ".NETCoreApp,Version=v10.0"
+            ? methods.Except([HttpMethods.Head])
+        : methods;
 
     /// <summary>The program, and the library that has routes of Upload.Api.</summary>
     private static IEnumerable<Assembly> OwnAssemblies() =>
