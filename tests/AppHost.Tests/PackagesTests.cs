@@ -15,7 +15,7 @@ public sealed class PackagesTests
     [InlineData("FFMpegCore", "libraries/VideoPlatform.Media/Planning/SourceProbe.cs", "FFProbe.FromJson(")]
     [InlineData("Polly.Core", "libraries/VideoPlatform.Data/StoreRetries.cs", "AddRetry(")]
     [InlineData("Aspire.Hosting.Testing", "tests/Testing/AppHostRun.cs", "DistributedApplicationTestingBuilder")]
-    [InlineData("xunit.v3.mtp-off", "tests/AppHost.Tests/PackagesTests.cs", "[Theory]")]
+    [InlineData("xunit.v3", "tests/AppHost.Tests/PackagesTests.cs", "[Theory]")]
     public void Are_referenced_by_the_project_of_the_class_that_uses_them(string package, string file, string use)
     {
         var project = XDocument.Load(

@@ -122,7 +122,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
             .. Directory.Exists("/sys/fs/cgroup/memory") ? [] : Without("CgroupV1"),
         ];
         string[] command = ["dotnet", "exec", Repository.ProgramOf(assembly.Name), "-noColor", "-noLogo", "-preEnumerateTheories"];
-        ProcessStartInfo start = new("nice", ["-n", assembly.InBackground ? "19" : "0", .. command, "-xml", xml, .. selection])
+        ProcessStartInfo start = new("nice", ["-n", assembly.InBackground ? "19" : "0", .. command, "-result-xml", xml, .. selection])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
@@ -189,7 +189,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
     }
 
     private static string[] Without(params string[] categories) =>
-        [.. categories.SelectMany(category => (string[])["-notrait", $"Category={category}"])];
+        [.. categories.SelectMany(category => (string[])["-trait-", $"Category={category}"])];
 
     /// <param name="chosen">Whether the run selects tests, so that an assembly can have none.</param>
     private void Read(string xml, int exitCode, bool chosen)

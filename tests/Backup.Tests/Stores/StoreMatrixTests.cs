@@ -64,7 +64,7 @@ public sealed class StoreMatrixTests(Servers servers)
         {
             await using ProductProcess tests = new(
                 Repository.ProgramOf(assembly),
-                ["-noColor", "-noLogo", "-preEnumerateTheories", "-notrait", "Category=Long", .. selection],
+                ["-noColor", "-noLogo", "-preEnumerateTheories", "-trait-", "Category=Long", .. selection],
                 servers.Variables.Select(variable => variable.Value == servers.Storage ? (variable.Name, storage) : variable)
             );
             await tests.ExitedAsync();
