@@ -14,9 +14,10 @@ internal static class ReferenceHead
         </style>
         <script>
           document.documentElement.lang = 'en';
-          // A group should not take the focus, and regions would need names of their own.
+          // What scrolls takes the focus, and needs a role for that. A group will not do, and regions would need names of their own.
+          const scrolling = '[aria-label^="Code sample"][tabindex="0"], .operation-request-bar-path';
           new MutationObserver(() => {
-            for (const sample of document.querySelectorAll('[aria-label^="Code sample"][tabindex="0"]')) sample.role = 'article';
+            for (const each of document.querySelectorAll(scrolling)) each.role = 'article';
           }).observe(document, { childList: true, subtree: true });
         </script>
         """;
