@@ -61,6 +61,7 @@ internal sealed class ServiceSurface : IStartupFilter
         from endpoint in source.Endpoints.OfType<RouteEndpoint>()
         where endpoint.Metadata.GetMetadata<StaticAssetDescriptor>() is null
         let path = Surface.Pattern(@"\{[^/]*\}").Replace(endpoint.RoutePattern.RawText!.Trim('/'), "{}")
+        where !path.StartsWith("_framework/dotnet-browser-tools/", StringComparison.Ordinal) // this runtime's, for hot reload
         from method in MethodsOf(endpoint.Metadata)
         select new Promise($"route {_service} /{path}", method);
 
