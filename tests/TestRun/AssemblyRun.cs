@@ -110,7 +110,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
                 Lane.Containers when assembly.Name == "AppHost.Tests" => ["-trait", "Category=Containers"],
                 Lane.Browser => ["-trait", "Category=Browser", "-trait", "Category=BrowserSmoke"],
                 Lane.Soak or Lane.Stores or Lane.Cluster or Lane.Faults => ["-trait", $"Category={lane}"],
-                _ when names.Count > 0 || assembly is { Name: "Media.Tests", Ffmpeg: not null } => Without(_withOwnLane),
+                _ when names.Count > 0 || assembly.Ffmpeg is not null => Without(_withOwnLane),
                 Lane.Full => Without(["Background", "Alone", .. _withOwnLane]),
                 Lane.Usual => Without(["Thorough", "Long", .. _withOwnLane]),
                 _ => Without(["Long", .. _withOwnLane]),
