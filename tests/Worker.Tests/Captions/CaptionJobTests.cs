@@ -101,9 +101,9 @@ public sealed class CaptionJobTests(TranscribingWorker worker) : IClassFixture<T
                         .Concat(frame)
             );
         var stream = await Sources.WriteAsync([.. frames[0], .. marked], "h264");
-        var video = await worker.Store.UploadAsync(
-            await Sources.MakeAsync("closed-captions", container, ["-i", stream, .. "-c copy -bsf:v setts=ts=N/25/TB".Split(' ')])
-        );
+        // ffmpeg 5.1's setts gives wrong times in MPEG-TS, whose time base is not the input's.
+        var timed = await Sources.MakeAsync("timed", "mp4", ["-i", stream, .. "-c copy -bsf:v setts=ts=N/25/TB".Split(' ')]);
+        var video = await worker.Store.UploadAsync(await Sources.MakeAsync("closed-captions", container, ["-i", timed, "-c", "copy"]));
         Assert.Equal("completed completed", await JobsAsync(video));
         var cues = (await _captions.FindAsync(video, "und", Ct))!.Cues;
         Assert.Equal([new(1000, 2000, "HI"), new(6400, 7500, "HI")], cues.Within(0, 7500));
