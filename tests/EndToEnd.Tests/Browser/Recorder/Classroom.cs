@@ -4,7 +4,7 @@ using EndToEnd.Tests.Browser.Engines;
 namespace EndToEnd.Tests.Browser.Recorder;
 
 /// <summary>
-/// A virtual display and a virtual microphone, which browsers capture like real ones. ffplay shows numbered frames in the top left
+/// A virtual display and a virtual microphone, which browsers capture like real ones. A player shows numbered frames in the top left
 /// corner, and beeps at every thirtieth. A browser's own fake devices would not be in step with each other.
 /// </summary>
 internal sealed class Classroom : IAsyncDisposable
@@ -13,6 +13,15 @@ internal sealed class Classroom : IAsyncDisposable
 
     /// <summary>A frame's number is shown as this many bars, in Gray code: a torn frame is then read as one of its two halves.</summary>
     public const int Bits = 20;
+
+    /// <summary>GStreamer shows each frame by the sound card's clock. ffplay lets the two drift 40 ms apart before it corrects.</summary>
+    private const string Play = """
+        exec 3< <(exec ffmpeg -v error -nostdin -f lavfi -i "$1" -pix_fmt bgr0 -f rawvideo -)
+        exec 4< <(exec ffmpeg -v error -nostdin -f lavfi -i "aevalsrc='0.5*sin(2*PI*1000*t)*lt(mod(t,1),0.1)':s=48000" -f s16le -)
+        exec gst-launch-1.0 \
+          fdsrc fd=3 ! rawvideoparse format=bgrx width=320 height=$2 framerate=$3/1 ! queue ! ximagesink max-lateness=-1 \
+          fdsrc fd=4 ! rawaudioparse sample-rate=48000 num-channels=1 ! pulsesink
+        """;
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("videoplatform-classroom-");
     private readonly Stack<Process> _processes = [];
@@ -45,8 +54,14 @@ internal sealed class Classroom : IAsyncDisposable
                     ? $"[bars];color=gray:s=320x60:r={FramesPerSecond},noise=c0s=60:c0f=t+u,format=gray[noise];[bars][noise]vstack"
                     : ""
             );
-        const string Beeps = "aevalsrc='0.5*sin(2*PI*1000*t)*lt(mod(t,1),0.1)':s=48000";
-        var player = Start("ffplay", "-v", "error", "-noborder", "-left", "0", "-top", "0", "-f", "lavfi", $"{frames}[out0];{Beeps}[out1]");
+        var player = Start("bash", "-c", Play, "player", frames, hasNoise ? "150" : "90", $"{FramesPerSecond}");
+        string? line;
+        do
+        {
+            line = await player.StandardOutput.ReadLineAsync(Ct);
+        } while (line?.StartsWith("New clock", StringComparison.Ordinal) == false);
+
+        Assert.Equal("New clock: GstPulseSinkClock", line);
         await RealTime.GrantAsync([player.Id, mixer.Id]); // a real room does not stutter when the computer is busy
     }
 
@@ -72,11 +87,7 @@ internal sealed class Classroom : IAsyncDisposable
             {
                 ["HOME"] = _folder.FullName,
                 ["XDG_RUNTIME_DIR"] = _folder.FullName,
-                ["SDL_AUDIODRIVER"] = "pulseaudio",
-                ["SDL_THREAD_PRIORITY_POLICY"] = "current", // or its audio thread gives up real-time priority
-                ["SDL_THREAD_FORCE_REALTIME_TIME_CRITICAL"] = "1",
-                ["SDL_RENDER_DRIVER"] = "software",
-                ["SDL_FRAMEBUFFER_ACCELERATION"] = "0",
+                ["LC_ALL"] = "C", // the player's output is read
             },
         };
         foreach (var (name, value) in Variables)
