@@ -28,35 +28,16 @@ public sealed class ExampleTests(LiveFixture live) : IClassFixture<LiveFixture>
         using var process = Process.Start(start)!;
         try
         {
-            await UntilAsync(process, "Listening");
+            ProcessOutput output = new(process);
+            await output.MatchAsync("Listening", _within);
             var id = Requests.NewId();
             await live.Host.PostAsync(Requests.Stream(id));
-            Assert.Contains("StreamProvisionRequested", await UntilAsync(process, id), StringComparison.Ordinal);
+            Assert.Contains("StreamProvisionRequested", (await output.MatchAsync($"^.*{id}.*", _within)).Value, StringComparison.Ordinal);
         }
         finally
         {
             process.Kill(entireProcessTree: true);
             await process.WaitForExitAsync(CancellationToken.None);
         }
-    }
-
-    /// <returns>The first line that contains <paramref name="text"/>.</returns>
-    private static async Task<string> UntilAsync(Process process, string text)
-    {
-        using var within = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        within.CancelAfter(_within);
-        List<string> said = [];
-        while (await process.StandardOutput.ReadLineAsync(within.Token) is { } line)
-        {
-            said.Add(line);
-            if (line.Contains(text, StringComparison.Ordinal))
-            {
-                return line;
-            }
-        }
-
-        throw new InvalidOperationException(
-            $"It ended without \"{text}\":\n{string.Join('\n', said)}\n{await process.StandardError.ReadToEndAsync(Ct)}"
-        );
     }
 }

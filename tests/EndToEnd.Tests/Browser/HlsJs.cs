@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using System.Text;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Testing.Media;
 
 namespace EndToEnd.Tests.Browser;
@@ -25,7 +23,7 @@ internal sealed record Watched(
 /// <summary>
 /// Tests hls.js in Chromium. Players are stricter than decoders, above all where picture and sound do not begin or end together.
 /// </summary>
-public sealed partial class HlsJs(Platform platform)
+public sealed class HlsJs(Platform platform)
 {
     private const string Encode = "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -c:a aac";
 
@@ -83,26 +81,10 @@ public sealed partial class HlsJs(Platform platform)
         using var chromium = Process.Start(
             new ProcessStartInfo("chromium", arguments) { RedirectStandardOutput = true, RedirectStandardError = true }
         )!;
-        using CancellationTokenSource within = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        within.CancelAfter(_within);
-        StringBuilder said = new();
         try
         {
-            while (await chromium.StandardError.ReadLineAsync(within.Token) is { } line)
-            {
-                said.AppendLine(line);
-                if (Result().Match(line) is { Success: true } found)
-                {
-                    return JsonSerializer.Deserialize<Watched>(
-                        Convert.FromBase64String(found.Groups["json"].Value),
-                        JsonSerializerOptions.Web
-                    )!;
-                }
-            }
-        }
-        catch (OperationCanceledException) when (!Ct.IsCancellationRequested)
-        {
-            // The exception below has the browser's output.
+            var result = await new ProcessOutput(chromium).MatchAsync("RESULT (?<json>[A-Za-z0-9+/=]+) END", _within);
+            return JsonSerializer.Deserialize<Watched>(Convert.FromBase64String(result.Groups["json"].Value), JsonSerializerOptions.Web)!;
         }
         finally
         {
@@ -110,10 +92,5 @@ public sealed partial class HlsJs(Platform platform)
             await chromium.WaitForExitAsync(CancellationToken.None);
             profile.Delete(recursive: true);
         }
-
-        throw new InvalidOperationException($"The page said nothing of the video:\n{said}");
     }
-
-    [GeneratedRegex("RESULT (?<json>[A-Za-z0-9+/=]+) END", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex Result();
 }

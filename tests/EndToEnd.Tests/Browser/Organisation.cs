@@ -19,13 +19,10 @@ public sealed class Organisation(Platform platform) : IAsyncLifetime
                 WorkingDirectory = folder,
                 RedirectStandardInput = true, // it ends with this pipe, also if the tests are killed
                 RedirectStandardOutput = true,
+                RedirectStandardError = true,
             }
         )!;
-        while (await _provider.StandardOutput.ReadLineAsync(Ct) is not "listening" and var line)
-        {
-            Assert.NotNull(line);
-        }
-
+        await new ProcessOutput(_provider).MatchAsync("^listening$", Timely.Within(20));
         await platform.RestartAccountServicesAsync([
             .. Mail.Settings,
             ("Accounts:Registration", "invite"),

@@ -34,7 +34,7 @@ internal sealed class Classroom : IAsyncDisposable
     {
         var socket = Path.Combine(_folder.FullName, "audio.socket");
         var display = Start("Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-screen", "0", "640x360x24");
-        Variables["DISPLAY"] = $":{await display.StandardOutput.ReadLineAsync(Ct)}";
+        Variables["DISPLAY"] = $":{await display.Output.MatchAsync("^[0-9]+$", Timely.Within(10))}";
         Variables["PULSE_SERVER"] = $"unix:{socket}";
         var mixer = Start(
             "pulseaudio",
@@ -46,22 +46,17 @@ internal sealed class Classroom : IAsyncDisposable
             $"--load=module-native-protocol-unix socket={socket} auth-anonymous=1"
         );
         await Poll.UntilAsync(() => File.Exists(socket), Timely.Within(10), "PulseAudio");
+        var (bars, noise) = (90, hasNoise ? 60 : 0);
         var frames =
             $"color=s={Bits}x2:r={FramesPerSecond},format=gray,geq=lum='255*mod(floor(N/pow(2,X))+floor(N/pow(2,X+1)),2)',"
-            + "scale=320:90:flags=neighbor,setsar=1"
-            + (
-                hasNoise
-                    ? $"[bars];color=gray:s=320x60:r={FramesPerSecond},noise=c0s=60:c0f=t+u,format=gray[noise];[bars][noise]vstack"
-                    : ""
-            );
-        var player = Start("bash", "-c", Play, "player", frames, hasNoise ? "150" : "90", $"{FramesPerSecond}");
-        string? line;
-        do
+            + $"scale=320:{bars}:flags=neighbor,setsar=1";
+        if (hasNoise)
         {
-            line = await player.StandardOutput.ReadLineAsync(Ct);
-        } while (line?.StartsWith("New clock", StringComparison.Ordinal) == false);
+            frames += $"[bars];color=gray:s=320x{noise}:r={FramesPerSecond},noise=c0s=60:c0f=t+u,format=gray[noise];[bars][noise]vstack";
+        }
 
-        Assert.Equal("New clock: GstPulseSinkClock", line);
+        var player = Start("bash", "-c", Play, "player", frames, $"{bars + noise}", $"{FramesPerSecond}");
+        await player.Output.MatchAsync("^New clock: GstPulseSinkClock$", Timely.Within(20));
         await RealTime.GrantAsync([player.Id, mixer.Id]); // a real room does not stutter when the computer is busy
     }
 
@@ -77,7 +72,7 @@ internal sealed class Classroom : IAsyncDisposable
         _folder.Delete(recursive: true);
     }
 
-    private Process Start(string program, params string[] arguments)
+    private (int Id, ProcessOutput Output) Start(string program, params string[] arguments)
     {
         ProcessStartInfo start = new(EngineDriver.Find(program), arguments)
         {
@@ -97,7 +92,6 @@ internal sealed class Classroom : IAsyncDisposable
 
         var process = Process.Start(start)!;
         _processes.Push(process);
-        process.BeginErrorReadLine();
-        return process;
+        return (process.Id, new(process));
     }
 }
