@@ -73,7 +73,9 @@ internal sealed class PreviousVersion : IDisposable
             trap 'rm -rf "$folder"' EXIT
             git archive $0 | tar -x -C "$folder"
             export DOTNET_ROOT=$1 PATH=$1:$PATH
-            (cd "$folder" && scripts/setup && VERSION=$0 deploy/build)
+            cd "$folder"
+            # The test cluster has no route to the packages.
+            VERSION=$0 ${HOST_NETWORK:+nsenter --net=$HOST_NETWORK} sh -c 'scripts/setup && deploy/build'
             """;
         var commit = (await RunAsync(Repository.Root, "git", "rev-parse", "--short=8", $"{await NameAsync()}^{{commit}}")).Trim();
         var dotnet = DotnetRootOf(await RunAsync(Repository.Root, "git", "show", $"{commit}:global.json"));
