@@ -50,15 +50,24 @@ internal sealed class Uploader(Api api)
             }
         );
         var path = $"/api/v1/uploads/{session.Expect(200, 201).Field("id")}";
-        foreach (var (index, part) in file.Chunk(int.Parse(session.Field("part_size"))).Index())
+        for (var round = 1; ; round++)
         {
-            var reply = await api.SendAsync(() =>
-                new(HttpMethod.Put, $"{path}/parts/{index + 1}") { Content = new SlowContent(part, "application/octet-stream") }
-            );
-            reply.Expect(200);
-        }
+            foreach (var (index, part) in file.Chunk(int.Parse(session.Field("part_size"))).Index())
+            {
+                var reply = await api.SendAsync(() =>
+                    new(HttpMethod.Put, $"{path}/parts/{index + 1}") { Content = new SlowContent(part, "application/octet-stream") }
+                );
+                reply.Expect(200);
+            }
 
-        return (await api.SendAsync(HttpMethod.Post, $"{path}/complete")).Expect(200).Field("id");
+            // Only a completion that has failed may have cost the parts, and only once.
+            var first = await api.TryAsync(new(HttpMethod.Post, $"{path}/complete"));
+            var completed = first ?? await api.SendAsync(HttpMethod.Post, $"{path}/complete");
+            if (first is not null || completed.Status != 409 || round > 1)
+            {
+                return completed.Expect(200).Field("id");
+            }
+        }
     }
 
     private async Task<string> TusAsync(byte[] file, bool isRecording)
