@@ -1,4 +1,5 @@
 using Lifecycle.Contracts.Videos;
+using Lifecycle.Store.Objects;
 
 namespace Upload.Api.Uploads;
 
@@ -13,6 +14,7 @@ internal sealed partial class AbandonedUploadCleanup(
     UploadTokens tokens,
     UploadCompletion completion,
     UploadRemoval removal,
+    ObjectStore objects,
     ILogger<AbandonedUploadCleanup> logger
 )
 {
@@ -48,6 +50,14 @@ internal sealed partial class AbandonedUploadCleanup(
                 return;
             }
 
+            // MinIO can drop the parts without making the object, if it stops during the completion.
+            Log.PartsLost(logger, upload.VideoId);
+            if (await sessions.FindByVideoAsync(upload.VideoId, ct) is { Kind: UploadKind.Parts } session)
+            {
+                await ReopenAsync(upload, session.SourceKey, ct);
+                return;
+            }
+
             await uploads.ObjectMissingAsync(upload.VideoId, upload.Token, ct);
         }
 
@@ -57,10 +67,20 @@ internal sealed partial class AbandonedUploadCleanup(
         }
     }
 
+    /// <summary>Lets the client send the parts again. A tus offset cannot go back, so those clients begin a new upload.</summary>
+    private async Task ReopenAsync(ExpiredUpload upload, string key, CancellationToken ct)
+    {
+        await objects.AbortUploadAsync(key, upload.S3UploadId!, ct);
+        await sessions.ReopenAsync(upload.VideoId, upload.Token, await objects.BeginUploadAsync(key, ct), ct);
+    }
+
     private static partial class Log
     {
         [LoggerMessage(LogLevel.Warning, "Upload of video {VideoId} was interrupted in state {State}; recovering it")]
         public static partial void Recovering(ILogger logger, Guid videoId, VideoState state);
+
+        [LoggerMessage(LogLevel.Error, "The object store has lost the parts of video {VideoId}; the file must be sent again")]
+        public static partial void PartsLost(ILogger logger, Guid videoId);
 
         [LoggerMessage(LogLevel.Error, "Upload of video {VideoId} could not be recovered")]
         public static partial void NotRecovered(ILogger logger, Exception exception, Guid videoId);

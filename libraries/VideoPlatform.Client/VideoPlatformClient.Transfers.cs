@@ -47,26 +47,39 @@ public sealed partial class VideoPlatformClient
         var upload = await SendAsync<UploadInfo>(new(Post, "/api/v1/uploads/initiate", body) { IdempotencyKey = idempotencyKey }, ct);
         try
         {
-            if (upload.Status == "active")
-            {
-                await SendPartsAsync(file, upload.UploadedBytes > 0 ? await GetUploadAsync(upload.Id, ct) : upload, progress, ct);
-            }
-
-            if ((size, written) != (RandomAccess.GetLength(file), File.GetLastWriteTimeUtc(file)))
-            {
-                throw new InvalidDataException("The file changed during its upload.");
-            }
+            return await SendAndCompleteAsync();
         }
-        catch (Exception hopeless) when (hopeless is InvalidDataException or VideoPlatformException { Code: "not-media" })
+        catch (VideoPlatformException lost) when (lost.Code == "upload-incomplete") // the server's store has lost parts
         {
-            await AbortUploadAsync(upload.Id, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // it counts towards quotas
-            throw;
+            upload = await GetUploadAsync(upload.Id, ct);
+            return await SendAndCompleteAsync();
         }
 
-        return await SendAsync<Video>(
-            new(Post, $"/api/v1/uploads/{upload.Id}/complete") { IsRepeatable = true, Timeout = _transferTimeout },
-            ct
-        );
+        async Task<Video> SendAndCompleteAsync()
+        {
+            try
+            {
+                if (upload.Status == "active")
+                {
+                    await SendPartsAsync(file, upload.UploadedBytes > 0 ? await GetUploadAsync(upload.Id, ct) : upload, progress, ct);
+                }
+
+                if ((size, written) != (RandomAccess.GetLength(file), File.GetLastWriteTimeUtc(file)))
+                {
+                    throw new InvalidDataException("The file changed during its upload.");
+                }
+            }
+            catch (Exception hopeless) when (hopeless is InvalidDataException or VideoPlatformException { Code: "not-media" })
+            {
+                await AbortUploadAsync(upload.Id, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // it counts towards quotas
+                throw;
+            }
+
+            return await SendAsync<Video>(
+                new(Post, $"/api/v1/uploads/{upload.Id}/complete") { IsRepeatable = true, Timeout = _transferTimeout },
+                ct
+            );
+        }
     }
 
     /// <summary>Writes the uploaded file. It continues after a lost connection.</summary>

@@ -1,6 +1,8 @@
 using System.Net;
 using Lifecycle.Contracts.Storage;
 using Lifecycle.Store.Objects;
+using Lifecycle.Store.Uploads;
+using VideoPlatform.Client;
 using VideoPlatform.Data;
 
 namespace Lifecycle.Tests;
@@ -51,6 +53,35 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
         using var answer = await _client.CompleteAsync(_id);
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         await _store.SourceIsAsync(video, _file);
+    }
+
+    /// <summary>A MinIO that stops during a completion can be left with an upload without parts, or with nothing.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    [Trait("Category", "Thorough")]
+    public async Task A_client_sends_the_parts_again_that_the_store_has_lost_during_the_completion(bool isUploadKept)
+    {
+        (await _client.AbortAsync(_id)).Dispose();
+        var (objects, path, completions) = (_store.Get<ObjectStore>(), Path.GetTempFileName(), 0);
+        await File.WriteAllBytesAsync(path, _file, Ct);
+        _proxy.Before = async request =>
+        {
+            if (request.Method == "POST" && request.Query["uploadId"] is [{ } upload] && completions++ == 0)
+            {
+                var key = ObjectKeys.Source(await _store.ScalarAsync<Guid>("select id from videos"));
+                await objects.AbortUploadAsync(key, upload, default);
+                var left = isUploadKept ? await objects.BeginUploadAsync(key, default) : upload;
+                await _store.ExecuteAsync("update videos set s3_upload_id = $1, upload_lease = now()", left);
+            }
+        };
+
+        var video = await new VideoPlatformClient(_client.Http.BaseAddress!, _client.ApiKey).UploadAsync(path, ct: Ct);
+
+        File.Delete(path);
+        await _store.SourceIsAsync(video.Id, _file);
+        Assert.Equal(2, completions);
+        Assert.Equal(_file.Length, await _store.Get<UploadStore>().StoredBytesAsync(Ct));
     }
 
     [Fact]

@@ -210,6 +210,32 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
             ct
         );
 
+    /// <summary>Moves a COMPLETING video back to UPLOADING, without parts, for the rest of its session's time.</summary>
+    /// <param name="s3UploadId">A new, empty multipart upload.</param>
+    public async Task ReopenAsync(Guid videoId, long uploadToken, string s3UploadId, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        if (
+            await transaction.LockVideoAsync(videoId, ct) is not { } video
+            || video.UploadToken != uploadToken
+            || await transaction.MoveAsync(video, VideoTrigger.ObjectMissing, null, ct) != TransitionOutcome.Moved
+        )
+        {
+            return;
+        }
+
+        await transaction.Connection.ExecuteAsync(
+            """
+            with lost as (delete from upload_parts p using upload_sessions s where s.id = p.session_id and s.video_id = $1)
+            update videos v set s3_upload_id = $2, source_bytes = null, upload_lease = s.expires_at
+            from upload_sessions s where v.id = $1 and s.video_id = $1
+            """,
+            [videoId, s3UploadId],
+            ct
+        );
+        await transaction.CommitAsync(ct);
+    }
+
     /// <summary>
     /// Moves the final upload to COMPLETING after all pieces were copied into it. Upload cleanup deletes the videos of the pieces. Their
     /// sessions are kept for clients that missed the answer.
