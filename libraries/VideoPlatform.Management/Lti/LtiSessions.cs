@@ -26,25 +26,38 @@ public sealed record LtiSession(
 }
 
 /// <summary>Turns launches into sessions, and keeps their hashes.</summary>
-public sealed class LtiSessions(LifecycleDatabase database)
+public sealed class LtiSessions(LifecycleDatabase database) : IDisposable
 {
     private const long MaxPerPerson = 100;
     private const int LapseBatch = 500;
 
     private static readonly TimeSpan _life = TimeSpan.FromHours(8);
 
+    /// <summary>A class launches together. It queues here, because a request gets 503 after a short wait for a connection.</summary>
+    private readonly SemaphoreSlim _launching = new(3);
+
+    public void Dispose() => _launching.Dispose();
+
     /// <returns>The session's secret, or null if the account is suspended.</returns>
     public async Task<string?> BeginAsync(LtiLaunch launch, CancellationToken ct)
     {
-        var admitted = await AdmitAsync(launch, ct);
-        if (admitted is (_, var userId, { } copiedUseId))
+        await _launching.WaitAsync(ct);
+        try
         {
-            // A grant locks the owner's account. Holding the visitor's meanwhile could deadlock with the owner's own launch.
-            await using var transaction = await database.BeginAsync(ct);
-            await LtiUses.DecideAndCommitAsync(transaction.ActingAs(userId), copiedUseId, LtiUses.Copy, ct);
-        }
+            var admitted = await AdmitAsync(launch, ct);
+            if (admitted is (_, var userId, { } copiedUseId))
+            {
+                // A grant locks the owner's account. Holding the visitor's meanwhile could deadlock with the owner's own launch.
+                await using var transaction = await database.BeginAsync(ct);
+                await LtiUses.DecideAndCommitAsync(transaction.ActingAs(userId), copiedUseId, LtiUses.Copy, ct);
+            }
 
-        return admitted?.Secret;
+            return admitted?.Secret;
+        }
+        finally
+        {
+            _launching.Release();
+        }
     }
 
     private async Task<(string Secret, Guid UserId, Guid? CopiedUseId)?> AdmitAsync(LtiLaunch launch, CancellationToken ct)

@@ -7,6 +7,7 @@ using Lifecycle.Contracts;
 using Lifecycle.Tests.Access;
 using Microsoft.IdentityModel.Tokens;
 using Testing.Lti;
+using VideoPlatform.Data;
 using VideoPlatform.Management.Lti.Protocol;
 
 namespace Lifecycle.Tests.Lti;
@@ -121,6 +122,23 @@ public sealed partial class LtiTests
         {
             await RefusalAsync(new { id_token = token, nonce_verifier = new string('a', 48) });
         }
+    }
+
+    [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task Launches_that_wait_for_the_database_are_not_refused_and_leave_connections_for_others()
+    {
+        await using var slow = await shared.Store.Database.BeginAsync(Ct);
+        await slow.Connection.AllowIdleAsync(Ct);
+        await slow.Connection.ExecuteAsync("select pg_advisory_xact_lock(hashtextextended('lti course b', 0))", [], Ct);
+        var launches = Task.WhenAll(Enumerable.Range(0, 12).Select(number => LaunchAsync($"pupil {number}", "b")));
+
+        await Task.Delay(TimeSpan.FromSeconds(6), TimeProvider.System, Ct); // longer than a request waits for a connection
+        await _owner.ExpectAsync($"GET videos/{_video}", null, "200");
+        Assert.False(launches.IsCompleted);
+        await slow.CommitAsync(Ct);
+
+        Assert.Equal(12, (await launches).Length);
     }
 
     [Fact]
