@@ -142,7 +142,7 @@ public sealed partial class LtiTests
     }
 
     [Fact]
-    [Trait("Category", "Thorough")]
+    [Trait("Category", "Long")]
     public async Task Three_hundred_new_learners_behind_one_address_launch_a_copied_course_within_the_default_limits()
     {
         var link = await LinkAsync(isGraded: true);
