@@ -227,6 +227,11 @@ if (stop.IsCancellationRequested)
 }
 
 var allowed = TimeBudgets.Allowed(runs.Select(run => run.ShareOfBudget));
+if (allowed > 1)
+{
+    Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"\nThe machine seems slow, so the budgets count {allowed:0.0} times."));
+}
+
 var overBudget = runs.Where(run => run.ShareOfBudget > allowed).ToList();
 foreach (var slow in overBudget)
 {

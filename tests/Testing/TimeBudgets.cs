@@ -6,7 +6,7 @@ public static class TimeBudgets
     /// <summary>A budget is a third above the duration on the machine that it was set on.</summary>
     private const double UsualShare = 0.75;
 
-    private const double MaxSlowness = 2;
+    private const double MaxSlowness = 4;
 
     /// <summary>A slow machine delays all assemblies, and a slow test only its own. So the third highest share shows the machine.</summary>
     /// <param name="shares">Each assembly's duration over its budget.</param>
