@@ -70,7 +70,7 @@ internal sealed class Uploader(Api api)
         }
     }
 
-    private async Task<string> TusAsync(byte[] file, bool isRecording)
+    private async Task<string> TusAsync(byte[] file, bool isRecording, bool isRepeated = false)
     {
         (string, object) length = ("Upload-Length", file.Length);
         (string, object)[] begin = isRecording ? [("Upload-Defer-Length", 1), ("Upload-Metadata", "recording")] : [length];
@@ -79,17 +79,30 @@ internal sealed class Uploader(Api api)
         var (last, offset) = (created, 0);
         await Wait.ForAsync(path, async () =>
         {
-            var endsRecording = isRecording && offset + PatchBytes >= file.Length;
-            var patch = Tus(HttpMethod.Patch, path, endsRecording ? [("Upload-Offset", offset), length] : [("Upload-Offset", offset)]);
+            var isLast = offset + PatchBytes >= file.Length;
+            var patch = Tus(
+                HttpMethod.Patch,
+                path,
+                isRecording && isLast ? [("Upload-Offset", offset), length] : [("Upload-Offset", offset)]
+            );
             patch.Content = new SlowContent(file[offset..Math.Min(file.Length, offset + PatchBytes)], "application/offset+octet-stream");
             last = await api.TryAsync(patch) is { Status: not 409 } reply
                 ? reply.Expect(204)
-                : (await api.SendAsync(() => Tus(HttpMethod.Head, path))).Expect(200);
+                : (await api.SendAsync(() => Tus(HttpMethod.Head, path))).Expect(
+                    isLast && !isRecording && !isRepeated ? [200, 404] : [200]
+                );
+            if (last.Status == 404)
+            {
+                return true; // only a completion that has failed may have cost a file's parts, and only once
+            }
+
             var stored = int.Parse(last.Header("Upload-Offset")!);
             offset = stored >= offset ? stored : throw new InvalidDataException($"{path} went back from offset {offset} to {stored}.");
             return offset == file.Length && last.Header("Upload-Defer-Length") is null;
         });
-        return last.Header("X-Video-Id") ?? throw new InvalidDataException($"{last.Request} reported all bytes, but no video.");
+        return last.Status == 404
+            ? await TusAsync(file, isRecording, isRepeated: true)
+            : last.Header("X-Video-Id") ?? throw new InvalidDataException($"{last.Request} reported all bytes, but no video.");
     }
 
     private static HttpRequestMessage Tus(HttpMethod method, string path, params (string Name, object Value)[] headers)
