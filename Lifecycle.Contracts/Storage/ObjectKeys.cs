@@ -28,6 +28,9 @@ public static class ObjectKeys
     /// <param name="offset">The upload's length, including these bytes.</param>
     public static string Tail(Guid videoId, long lockToken, long offset) => $"{Video(videoId)}tail/{lockToken}-{offset}";
 
+    /// <summary>A second copy of a part of an unfinished upload.</summary>
+    public static string PartCopy(Guid videoId, int number) => $"{Video(videoId)}tail/part-{number}";
+
     /// <summary>Whether an object holds uploaded bytes.</summary>
     public static bool IsUploaded(Guid videoId, string key) =>
         key.StartsWith(Source(videoId), StringComparison.Ordinal) || key.StartsWith($"{Video(videoId)}tail/", StringComparison.Ordinal);

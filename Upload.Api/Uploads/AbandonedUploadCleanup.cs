@@ -1,5 +1,6 @@
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Objects;
+using Upload.Api.Uploads.Tus;
 
 namespace Upload.Api.Uploads;
 
@@ -14,6 +15,7 @@ internal sealed partial class AbandonedUploadCleanup(
     UploadTokens tokens,
     UploadCompletion completion,
     UploadRemoval removal,
+    PartCopies copies,
     ObjectStore objects,
     ILogger<AbandonedUploadCleanup> logger
 )
@@ -44,17 +46,8 @@ internal sealed partial class AbandonedUploadCleanup(
         Log.Recovering(logger, upload.VideoId, upload.State);
         if (upload.State == VideoState.Completing)
         {
-            if (upload.Bytes is { } bytes && await completion.CompleteObjectAsync(upload.VideoId, upload.S3UploadId, bytes, ct))
+            if (await CompleteAsync(upload, ct) || await ReplacePartsAsync(upload, ct))
             {
-                await uploads.VerifiedAsync(upload.VideoId, ct);
-                return;
-            }
-
-            // MinIO can drop the parts without making the object, if it stops during the completion.
-            Log.PartsLost(logger, upload.VideoId);
-            if (await sessions.FindByVideoAsync(upload.VideoId, ct) is { Kind: UploadKind.Parts } session)
-            {
-                await ReopenAsync(upload, session.SourceKey, ct);
                 return;
             }
 
@@ -67,11 +60,40 @@ internal sealed partial class AbandonedUploadCleanup(
         }
     }
 
-    /// <summary>Lets the client send the parts again. A tus offset cannot go back, so those clients begin a new upload.</summary>
-    private async Task ReopenAsync(ExpiredUpload upload, string key, CancellationToken ct)
+    /// <returns>False if the store has neither the object nor all of its parts.</returns>
+    private async Task<bool> CompleteAsync(ExpiredUpload upload, CancellationToken ct)
     {
-        await objects.AbortUploadAsync(key, upload.S3UploadId!, ct);
-        await sessions.ReopenAsync(upload.VideoId, upload.Token, await objects.BeginUploadAsync(key, ct), ct);
+        if (upload.Bytes is not { } bytes || !await completion.CompleteObjectAsync(upload.VideoId, upload.S3UploadId, bytes, ct))
+        {
+            return false;
+        }
+
+        await uploads.VerifiedAsync(upload.VideoId, ct);
+        return true;
+    }
+
+    /// <summary>MinIO can drop the parts without making the object, if it stops during the completion (ADR 94).</summary>
+    /// <returns>False if the client must begin a new upload.</returns>
+    private async Task<bool> ReplacePartsAsync(ExpiredUpload upload, CancellationToken ct)
+    {
+        Log.PartsLost(logger, upload.VideoId);
+        switch (await sessions.FindByVideoAsync(upload.VideoId, ct))
+        {
+            case { Kind: UploadKind.Parts, SourceKey: var key }:
+                await objects.AbortUploadAsync(key, upload.S3UploadId!, ct);
+                await sessions.ReopenAsync(upload.VideoId, upload.Token, await objects.BeginUploadAsync(key, ct), ct);
+                return true;
+            case { HasCopies: true } session when await copies.RestoreAsync(session, upload.Token, ct) is { } restored:
+                // If the parts are lost again, they are restored again when the lease has expired.
+                if (await CompleteAsync(upload with { S3UploadId = restored }, ct))
+                {
+                    await objects.DeleteAsync(PartCopies.KeysOf(session), ct);
+                }
+
+                return true;
+            default:
+                return false;
+        }
     }
 
     private static partial class Log
@@ -79,7 +101,7 @@ internal sealed partial class AbandonedUploadCleanup(
         [LoggerMessage(LogLevel.Warning, "Upload of video {VideoId} was interrupted in state {State}; recovering it")]
         public static partial void Recovering(ILogger logger, Guid videoId, VideoState state);
 
-        [LoggerMessage(LogLevel.Error, "The object store has lost the parts of video {VideoId}; the file must be sent again")]
+        [LoggerMessage(LogLevel.Error, "The object store has lost the parts of video {VideoId}")]
         public static partial void PartsLost(ILogger logger, Guid videoId);
 
         [LoggerMessage(LogLevel.Error, "Upload of video {VideoId} could not be recovered")]

@@ -1887,6 +1887,7 @@ create table upload_sessions (
     interrupted_at timestamp with time zone,
     mail_due timestamp with time zone,
     mail_attempts integer not null default 0,
+    has_copies boolean not null default false,
     PRIMARY KEY (id),
     CHECK (received >= 0 AND received <= total_size),
     CHECK (kind = ANY (ARRAY['parts'::text, 'tus'::text, 'partial'::text, 'final'::text])),

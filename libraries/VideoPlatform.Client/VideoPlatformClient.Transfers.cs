@@ -45,40 +45,35 @@ public sealed partial class VideoPlatformClient
             )
         );
         var upload = await SendAsync<UploadInfo>(new(Post, "/api/v1/uploads/initiate", body) { IdempotencyKey = idempotencyKey }, ct);
-        try
-        {
-            return await SendAndCompleteAsync();
-        }
-        catch (VideoPlatformException lost) when (lost.Code == "upload-incomplete") // the server's store has lost parts
-        {
-            upload = await GetUploadAsync(upload.Id, ct);
-            return await SendAndCompleteAsync();
-        }
-
-        async Task<Video> SendAndCompleteAsync()
+        for (var isRepeated = false; ; isRepeated = true)
         {
             try
             {
-                if (upload.Status == "active")
+                if (upload.Status == "active" || isRepeated)
                 {
-                    await SendPartsAsync(file, upload.UploadedBytes > 0 ? await GetUploadAsync(upload.Id, ct) : upload, progress, ct);
+                    upload = upload.UploadedBytes > 0 || isRepeated ? await GetUploadAsync(upload.Id, ct) : upload;
+                    await SendPartsAsync(file, upload, progress, ct);
                 }
 
                 if ((size, written) != (RandomAccess.GetLength(file), File.GetLastWriteTimeUtc(file)))
                 {
                     throw new InvalidDataException("The file changed during its upload.");
                 }
+
+                return await SendAsync<Video>(
+                    new(Post, $"/api/v1/uploads/{upload.Id}/complete") { IsRepeatable = true, Timeout = _transferTimeout },
+                    ct
+                );
+            }
+            catch (VideoPlatformException lost) when (lost.Code == "upload-incomplete" && !isRepeated)
+            {
+                // The server's store has lost parts.
             }
             catch (Exception hopeless) when (hopeless is InvalidDataException or VideoPlatformException { Code: "not-media" })
             {
                 await AbortUploadAsync(upload.Id, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // it counts towards quotas
                 throw;
             }
-
-            return await SendAsync<Video>(
-                new(Post, $"/api/v1/uploads/{upload.Id}/complete") { IsRepeatable = true, Timeout = _transferTimeout },
-                ct
-            );
         }
     }
 

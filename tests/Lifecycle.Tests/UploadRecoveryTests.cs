@@ -16,6 +16,7 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
     private ApiHost _host = null!;
     private SessionClient _client = null!;
     private Guid _id;
+    private int _completions;
 
     public async ValueTask InitializeAsync()
     {
@@ -55,33 +56,79 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
         await _store.SourceIsAsync(video, _file);
     }
 
-    /// <summary>A MinIO that stops during a completion can be left with an upload without parts, or with nothing.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
     [Trait("Category", "Thorough")]
     public async Task A_client_sends_the_parts_again_that_the_store_has_lost_during_the_completion(bool isUploadKept)
     {
-        (await _client.AbortAsync(_id)).Dispose();
-        var (objects, path, completions) = (_store.Get<ObjectStore>(), Path.GetTempFileName(), 0);
+        await LoseAsync(completions: 1, isUploadKept);
+        var path = Path.GetTempFileName();
         await File.WriteAllBytesAsync(path, _file, Ct);
-        _proxy.Before = async request =>
-        {
-            if (request.Method == "POST" && request.Query["uploadId"] is [{ } upload] && completions++ == 0)
-            {
-                var key = ObjectKeys.Source(await _store.ScalarAsync<Guid>("select id from videos"));
-                await objects.AbortUploadAsync(key, upload, default);
-                var left = isUploadKept ? await objects.BeginUploadAsync(key, default) : upload;
-                await _store.ExecuteAsync("update videos set s3_upload_id = $1, upload_lease = now()", left);
-            }
-        };
 
         var video = await new VideoPlatformClient(_client.Http.BaseAddress!, _client.ApiKey).UploadAsync(path, ct: Ct);
 
         File.Delete(path);
         await _store.SourceIsAsync(video.Id, _file);
-        Assert.Equal(2, completions);
+        Assert.Equal(2, _completions);
         Assert.Equal(_file.Length, await _store.Get<UploadStore>().StoredBytesAsync(Ct));
+    }
+
+    [Theory]
+    [InlineData(1000, 1, true)]
+    [InlineData(17 << 20, 2, false)]
+    [Trait("Category", "Thorough")]
+    public async Task A_stream_becomes_a_video_although_the_store_has_lost_its_parts(int bytes, int losses, bool isUploadKept)
+    {
+        await LoseAsync(losses, isUploadKept);
+        var file = SessionClient.Random(bytes);
+        using MemoryStream stream = new(file);
+
+        var video = await new VideoPlatformClient(_client.Http.BaseAddress!, _client.ApiKey).UploadStreamAsync(stream, ct: Ct);
+
+        await _store.SourceIsAsync(video.Id, file);
+        Assert.Equal(losses + 1, _completions);
+    }
+
+    [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task An_abandoned_recording_becomes_a_video_although_the_store_has_lost_its_parts()
+    {
+        await LoseAsync(completions: 1, isUploadKept: false);
+        var file = SessionClient.Random(9 << 20);
+        var recording = await DeferredUpload.CreateAsync(_client, DeferredUpload.Recording);
+        await recording.SendAsync(file);
+
+        await recording.AbandonAsync(_store);
+
+        await _store.SourceIsAsync(recording.Video, file);
+        Assert.Equal(2, _completions);
+        await Poll.UntilAsync(
+            () => _store.Get<ObjectStore>().ListAsync(ObjectKeys.Video(recording.Video), Ct).CountAsync(Ct).AsTask(),
+            count => count == 1,
+            Timely.Within(10),
+            "the deletion of the copies"
+        );
+    }
+
+    [Fact]
+    [Trait("Category", "Thorough")]
+    public async Task A_tus_upload_of_a_file_is_removed_if_the_store_has_lost_its_parts()
+    {
+        await LoseAsync(completions: 1, isUploadKept: true);
+        using var created = await _client.TusAsync("POST", "/files", null, ("Upload-Length", $"{_file.Length}"));
+        var path = created.Headers.Location!.OriginalString;
+
+        await (await _client.PatchAsync(path, 0, _file)).ProblemAsync(503, "unavailable");
+
+        await Poll.UntilAsync(
+            () => _store.ScalarAsync<long>("select count(*) from videos"),
+            count => count == 0,
+            Timely.Within(10),
+            "the upload's removal"
+        );
+        using var head = await _client.TusAsync("HEAD", path, null);
+        Assert.Equal(HttpStatusCode.NotFound, head.StatusCode);
     }
 
     [Fact]
@@ -102,5 +149,22 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
 
         using var answer = await _client.CompleteAsync(_id);
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+    }
+
+    /// <summary>Imitates a MinIO that stops during the next upload's completion. It keeps an upload without parts, or nothing.</summary>
+    private async Task LoseAsync(int completions, bool isUploadKept)
+    {
+        (await _client.AbortAsync(_id)).Dispose();
+        var objects = _store.Get<ObjectStore>();
+        _proxy.Before = async request =>
+        {
+            if (request.Method == "POST" && request.Query["uploadId"] is [{ } upload] && _completions++ < completions)
+            {
+                var key = ObjectKeys.Source(await _store.ScalarAsync<Guid>("select id from videos"));
+                await objects.AbortUploadAsync(key, upload, default);
+                var left = isUploadKept ? await objects.BeginUploadAsync(key, default) : upload;
+                await _store.ExecuteAsync("update videos set s3_upload_id = $1, upload_lease = now()", left);
+            }
+        };
     }
 }

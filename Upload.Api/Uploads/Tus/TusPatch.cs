@@ -8,6 +8,7 @@ internal sealed record TusStores(
     UploadLocks Locks,
     UploadReservations Reservations,
     UploadCompletion Completion,
+    PartCopies Copies,
     ObjectStore Objects,
     FaultPoints Faults,
     IOptions<UploadOptions> Options,
@@ -234,11 +235,13 @@ internal sealed class TusPatch : IAsyncDisposable
         _offset = await committing ? _session.TotalBytes : throw new LockLostException();
         var problem = isPiece ? null : await _stores.Completion.FinishAsync(_session.VideoId, _session.S3UploadId, _session.TotalBytes);
         await _tail.ReplaceAsync([]);
+        await _tail.RemoveAsync(problem == Problems.Unavailable ? [] : PartCopies.KeysOf(_session)); // recovery can need them
         return problem?.ToResult();
     }
 
     private async Task PutAsync(int number, PartBody part)
     {
+        await _stores.Copies.PutAsync(_session, number, part, _within.Token); // first, because the next request disposes the stream
         try
         {
             await _stores.Objects.PutPartAsync(_session.SourceKey, _session.S3UploadId!, number, part.Open(), part.Length, _within.Token);

@@ -44,6 +44,7 @@ public static class TusRoutes
             .AddSingleton<TusLocks>()
             .AddSingleton<TusStores>()
             .AddSingleton<TusAppending>()
+            .AddSingleton<PartCopies>()
             .AddSingleton<PieceCopy>()
             .AddSingleton<TusConcatenation>()
             .AddSingleton<TusRecordings>()

@@ -139,7 +139,7 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
     }
 
     /// <summary>Writes a small object, or overwrites it.</summary>
-    /// <param name="body">Seekable, because a failed request is sent again. It may be disposed.</param>
+    /// <param name="body">Seekable, because a failed request is sent again. It stays open.</param>
     public Task PutAsync(string key, Stream body, CancellationToken ct) =>
         s3.PutObjectAsync(
             new PutObjectRequest
@@ -147,6 +147,7 @@ public sealed partial class ObjectStore(IAmazonS3 s3, Bucket bucket)
                 BucketName = bucket.Name,
                 Key = key,
                 InputStream = body,
+                AutoCloseStream = false,
                 ContentType = AnyContent,
                 UseChunkEncoding = false,
             },

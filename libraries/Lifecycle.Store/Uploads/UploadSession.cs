@@ -85,6 +85,9 @@ public sealed record UploadSession(
     /// <summary>The objects with the bytes between the last whole part and <see cref="TailKey"/>, in order.</summary>
     public string[] EarlierTails { get; init; } = [];
 
+    /// <summary>Whether each part is also stored as an object, because the client cannot send it again.</summary>
+    public bool HasCopies { get; init; }
+
     public bool HasAllBytes => !IsDeferred && Received == TotalBytes;
 
     /// <summary>The video that clients see.</summary>

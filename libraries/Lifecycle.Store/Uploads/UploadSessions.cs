@@ -19,7 +19,7 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
         select s.id, s.video_id, s.owner_id, s.kind, v.file_name, s.total_size as total_bytes, s.part_size as part_bytes,
             {Received} as received, s.tail_key, s.metadata, s.concat, s.expires_at, coalesce(r.state, v.state) as state,
             v.upload_token, v.s3_upload_id, v.replaces, s.is_deferred, v.is_tus_recording as is_recording, s.ends_at, s.copied_bytes,
-            s.earlier_tails
+            s.earlier_tails, s.has_copies
         from upload_sessions s join videos v on v.id = s.video_id
         left join videos r on r.id = v.replaces and v.state = 'DELETED' and r.owner_id = s.owner_id
             and not {VersionJobs.ReplacedNothingSql}
@@ -42,7 +42,8 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
     )
     {
         await using var transaction = await database.BeginAsync(ct);
-        if (session.IsDeferred || session.EndsAfter is not null)
+        var isStream = session.IsDeferred || session.EndsAfter is not null;
+        if (isStream)
         {
             await transaction.UseAsync(_unknownLength, ct);
         }
@@ -63,8 +64,8 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
                 """
                 insert into upload_sessions
                     (id, video_id, owner_id, kind, total_size, part_size, metadata, concat, idempotency_key, expires_at,
-                    is_deferred, ends_at, copied_bytes)
-                values ($1, $2, $3, $4, $5, $6, $7, $8, $9, now() + $10, $11, now() + $12::interval, $13)
+                    is_deferred, ends_at, copied_bytes, has_copies)
+                values ($1, $2, $3, $4, $5, $6, $7, $8, $9, now() + $10, $11, now() + $12::interval, $13, $14)
                 on conflict (owner_id, idempotency_key) where idempotency_key is not null do nothing
                 """,
                 [
@@ -81,6 +82,7 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
                     session.IsDeferred,
                     session.EndsAfter,
                     session.CopiedBytes,
+                    isStream && session.Kind == UploadKind.Tus,
                 ],
                 ct
             ) == 0
@@ -212,29 +214,23 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
 
     /// <summary>Moves a COMPLETING video back to UPLOADING, without parts, for the rest of its session's time.</summary>
     /// <param name="s3UploadId">A new, empty multipart upload.</param>
-    public async Task ReopenAsync(Guid videoId, long uploadToken, string s3UploadId, CancellationToken ct)
-    {
-        await using var transaction = await database.BeginAsync(ct);
-        if (
-            await transaction.LockVideoAsync(videoId, ct) is not { } video
-            || video.UploadToken != uploadToken
-            || await transaction.MoveAsync(video, VideoTrigger.ObjectMissing, null, ct) != TransitionOutcome.Moved
-        )
-        {
-            return;
-        }
-
-        await transaction.Connection.ExecuteAsync(
-            """
-            with lost as (delete from upload_parts p using upload_sessions s where s.id = p.session_id and s.video_id = $1)
-            update videos v set s3_upload_id = $2, source_bytes = null, upload_lease = s.expires_at
-            from upload_sessions s where v.id = $1 and s.video_id = $1
-            """,
-            [videoId, s3UploadId],
+    public Task ReopenAsync(Guid videoId, long uploadToken, string s3UploadId, CancellationToken ct) =>
+        uploads.MoveAsync(
+            videoId,
+            uploadToken,
+            VideoTrigger.ObjectMissing,
+            transaction =>
+                transaction.Connection.ExecuteAsync(
+                    """
+                    with lost as (delete from upload_parts p using upload_sessions s where s.id = p.session_id and s.video_id = $1)
+                    update videos v set s3_upload_id = $2, source_bytes = null, upload_lease = s.expires_at
+                    from upload_sessions s where v.id = $1 and s.video_id = $1
+                    """,
+                    [videoId, s3UploadId],
+                    ct
+                ),
             ct
         );
-        await transaction.CommitAsync(ct);
-    }
 
     /// <summary>
     /// Moves the final upload to COMPLETING after all pieces were copied into it. Upload cleanup deletes the videos of the pieces. Their

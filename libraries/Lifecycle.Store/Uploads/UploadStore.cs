@@ -310,13 +310,13 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
     /// Moves an upload without a client to ABORTING. The caller then aborts it in the store and calls <see cref="DeleteRowAsync"/>.
     /// </summary>
     public Task<TransitionOutcome> AbandonAsync(Guid videoId, long token, CancellationToken ct) =>
-        MoveAsync(videoId, token, VideoTrigger.UploadExpired, ct);
+        MoveAsync(videoId, token, VideoTrigger.UploadExpired, transaction => UploadSessions.TellExpiredAsync(transaction, videoId, ct), ct);
 
     /// <summary>
     /// Moves the video back to UPLOADING, where upload cleanup finds it: the store has neither the object nor the upload.
     /// </summary>
     public Task<TransitionOutcome> ObjectMissingAsync(Guid videoId, long token, CancellationToken ct) =>
-        MoveAsync(videoId, token, VideoTrigger.ObjectMissing, ct);
+        MoveAsync(videoId, token, VideoTrigger.ObjectMissing, _ => Task.CompletedTask, ct);
 
     /// <summary>Deletes the row of an aborted upload.</summary>
     public Task DeleteRowAsync(Guid videoId, CancellationToken ct) =>
@@ -361,7 +361,14 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
                 ct
             );
 
-    private async Task<TransitionOutcome> MoveAsync(Guid videoId, long token, VideoTrigger trigger, CancellationToken ct)
+    /// <param name="with">Further writes of the transaction, if the video has moved.</param>
+    internal async Task<TransitionOutcome> MoveAsync(
+        Guid videoId,
+        long token,
+        VideoTrigger trigger,
+        Func<LifecycleTransaction, Task> with,
+        CancellationToken ct
+    )
     {
         await using var transaction = await database.BeginAsync(ct);
         var video = await transaction.LockVideoAsync(videoId, ct);
@@ -375,10 +382,7 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
         {
             // A session's lease lasts for hours. A short one lets recovery continue soon if this process fails.
             await transaction.Connection.ExecuteAsync("update videos set upload_lease = now() + $2 where id = $1", [videoId, Lease], ct);
-            if (trigger == VideoTrigger.UploadExpired)
-            {
-                await UploadSessions.TellExpiredAsync(transaction, videoId, ct);
-            }
+            await with(transaction);
         }
 
         await transaction.CommitAsync(ct);

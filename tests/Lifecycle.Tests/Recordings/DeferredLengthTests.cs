@@ -66,7 +66,7 @@ public sealed class DeferredLengthTests(SharedStore shared) : TwoReplicaTests(sh
         foreach (var bytes in file[(Part - 20_500)..].Chunk(1000))
         {
             await upload.SendAsync(bytes);
-            var objects = await ObjectsAsync(upload);
+            var objects = (await ObjectsAsync(upload)).FindAll(each => each.Key != ObjectKeys.PartCopy(upload.Video, 1));
             Assert.Equal(upload.Offset % Part, objects.Sum(each => each.Bytes));
             counts.Add(objects.Count);
         }
