@@ -1,4 +1,5 @@
 using VideoPlatform.Management.Accounts;
+using VideoPlatform.Management.Lti.Protocol;
 
 namespace VideoPlatform.Management.Lti;
 
@@ -33,6 +34,9 @@ public sealed class LtiSessions(LifecycleDatabase database) : IDisposable
 
     private static readonly TimeSpan _life = TimeSpan.FromHours(8);
 
+    /// <summary>Less than the web client waits for the API.</summary>
+    private static readonly TimeSpan _queuesFor = TimeSpan.FromSeconds(25);
+
     /// <summary>A class launches together. It queues here, because a request gets 503 after a short wait for a connection.</summary>
     private readonly SemaphoreSlim _launching = new(3);
 
@@ -41,7 +45,11 @@ public sealed class LtiSessions(LifecycleDatabase database) : IDisposable
     /// <returns>The session's secret, or null if the account is suspended.</returns>
     public async Task<string?> BeginAsync(LtiLaunch launch, CancellationToken ct)
     {
-        await _launching.WaitAsync(ct);
+        if (!await _launching.WaitAsync(_queuesFor, ct))
+        {
+            throw new LtiException("Too many launches are waiting. Try again.", isOutage: true);
+        }
+
         try
         {
             var admitted = await AdmitAsync(launch, ct);
