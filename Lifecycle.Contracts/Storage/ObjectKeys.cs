@@ -28,8 +28,10 @@ public static class ObjectKeys
     /// <param name="offset">The upload's length, including these bytes.</param>
     public static string Tail(Guid videoId, long lockToken, long offset) => $"{Video(videoId)}tail/{lockToken}-{offset}";
 
-    /// <summary>A second copy of a part of an unfinished upload.</summary>
-    public static string PartCopy(Guid videoId, int number) => $"{Video(videoId)}tail/part-{number}";
+    /// <summary>The prefix of the second copies of an unfinished upload's parts.</summary>
+    public static string PartCopies(Guid videoId) => $"{Video(videoId)}tail/parts/";
+
+    public static string PartCopy(Guid videoId, int number) => $"{PartCopies(videoId)}{number}";
 
     /// <summary>Whether an object holds uploaded bytes.</summary>
     public static bool IsUploaded(Guid videoId, string key) =>

@@ -44,24 +44,46 @@ internal sealed partial class AbandonedUploadCleanup(
     private async Task RecoverAsync(ExpiredUpload upload, CancellationToken ct)
     {
         Log.Recovering(logger, upload.VideoId, upload.State);
-        if (upload.State == VideoState.Completing)
+        var isAborted = upload.State switch
         {
-            if (await CompleteAsync(upload, ct) || await ReplacePartsAsync(upload, ct))
-            {
-                return;
-            }
-
-            await uploads.ObjectMissingAsync(upload.VideoId, upload.Token, ct);
-        }
-
-        if (upload.State == VideoState.Aborting || await uploads.AbandonAsync(upload.VideoId, upload.Token, ct) == TransitionOutcome.Moved)
+            VideoState.Completing => !await FinishAsync(upload, ct)
+                && await uploads.AbandonLostAsync(upload.VideoId, upload.Token, ct) == TransitionOutcome.Moved,
+            VideoState.Aborting => true,
+            _ => await uploads.AbandonAsync(upload.VideoId, upload.Token, ct) == TransitionOutcome.Moved,
+        };
+        if (isAborted)
         {
             await removal.RemoveAsync(upload.VideoId, upload.Token, ct);
         }
     }
 
+    /// <returns>False if the bytes are lost, and the client must begin a new upload.</returns>
+    private async Task<bool> FinishAsync(ExpiredUpload upload, CancellationToken ct)
+    {
+        var session = await sessions.FindByVideoAsync(upload.VideoId, ct);
+        if (await CompleteAsync(upload, session, ct))
+        {
+            return true;
+        }
+
+        // MinIO can drop the parts without making the object, if it stops during the completion (ADR 94).
+        Log.PartsLost(logger, upload.VideoId);
+        switch (session)
+        {
+            case { Kind: UploadKind.Parts, SourceKey: var key }:
+                await objects.AbortUploadAsync(key, upload.S3UploadId!, ct);
+                await sessions.ReopenAsync(upload.VideoId, upload.Token, await objects.BeginUploadAsync(key, ct), ct);
+                return true;
+            case { HasCopies: true } when await copies.RestoreAsync(session, upload.Token, ct) is { } restored:
+                await CompleteAsync(upload with { S3UploadId = restored }, session, ct); // after another loss, the next lease tries again
+                return true;
+            default:
+                return false;
+        }
+    }
+
     /// <returns>False if the store has neither the object nor all of its parts.</returns>
-    private async Task<bool> CompleteAsync(ExpiredUpload upload, CancellationToken ct)
+    private async Task<bool> CompleteAsync(ExpiredUpload upload, UploadSession? session, CancellationToken ct)
     {
         if (upload.Bytes is not { } bytes || !await completion.CompleteObjectAsync(upload.VideoId, upload.S3UploadId, bytes, ct))
         {
@@ -69,31 +91,8 @@ internal sealed partial class AbandonedUploadCleanup(
         }
 
         await uploads.VerifiedAsync(upload.VideoId, ct);
+        await objects.DeleteAsync(session is null ? [] : PartCopies.KeysOf(session), ct);
         return true;
-    }
-
-    /// <summary>MinIO can drop the parts without making the object, if it stops during the completion (ADR 94).</summary>
-    /// <returns>False if the client must begin a new upload.</returns>
-    private async Task<bool> ReplacePartsAsync(ExpiredUpload upload, CancellationToken ct)
-    {
-        Log.PartsLost(logger, upload.VideoId);
-        switch (await sessions.FindByVideoAsync(upload.VideoId, ct))
-        {
-            case { Kind: UploadKind.Parts, SourceKey: var key }:
-                await objects.AbortUploadAsync(key, upload.S3UploadId!, ct);
-                await sessions.ReopenAsync(upload.VideoId, upload.Token, await objects.BeginUploadAsync(key, ct), ct);
-                return true;
-            case { HasCopies: true } session when await copies.RestoreAsync(session, upload.Token, ct) is { } restored:
-                // If the parts are lost again, they are restored again when the lease has expired.
-                if (await CompleteAsync(upload with { S3UploadId = restored }, ct))
-                {
-                    await objects.DeleteAsync(PartCopies.KeysOf(session), ct);
-                }
-
-                return true;
-            default:
-                return false;
-        }
     }
 
     private static partial class Log

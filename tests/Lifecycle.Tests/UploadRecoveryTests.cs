@@ -17,6 +17,7 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
     private SessionClient _client = null!;
     private Guid _id;
     private int _completions;
+    private int _copiedParts;
 
     public async ValueTask InitializeAsync()
     {
@@ -88,6 +89,7 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
 
         await _store.SourceIsAsync(video.Id, file);
         Assert.Equal(losses + 1, _completions);
+        Assert.Equal(losses * (bytes / (5 << 20)), _copiedParts); // only the last part passes through the API
     }
 
     [Fact]
@@ -158,6 +160,7 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
         var objects = _store.Get<ObjectStore>();
         _proxy.Before = async request =>
         {
+            Interlocked.Add(ref _copiedParts, request.Headers.ContainsKey("x-amz-copy-source") ? 1 : 0);
             if (request.Method == "POST" && request.Query["uploadId"] is [{ } upload] && _completions++ < completions)
             {
                 var key = ObjectKeys.Source(await _store.ScalarAsync<Guid>("select id from videos"));

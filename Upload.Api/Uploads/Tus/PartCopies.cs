@@ -16,18 +16,24 @@ internal sealed class PartCopies(UploadStore uploads, ObjectStore objects, TimeP
     /// <returns>Its id, or <see langword="null"/> if a copy is missing or another process has taken over.</returns>
     public async Task<string?> RestoreAsync(UploadSession session, long token, CancellationToken ct)
     {
-        var stored = await objects.ListAsync(ObjectKeys.Video(session.VideoId), ct).Select(each => each.Key).ToListAsync(ct);
-        if (KeysOf(session).Except(stored).Any() || !await uploads.RenewAsync(session.VideoId, token, ct))
+        List<ListedObject> copies = [.. CopiesOf(session)];
+        var stored = await objects.ListAsync(ObjectKeys.PartCopies(session.VideoId), ct).ToListAsync(ct);
+        if (copies.Except(stored).Any() || !await uploads.RenewAsync(session.VideoId, token, ct))
+        {
+            return null;
+        }
+
+        await objects.AbortUploadsAsync(session.SourceKey, ct);
+        var s3UploadId = await objects.BeginUploadAsync(session.SourceKey, ct);
+        if (!await uploads.NoteS3UploadAsync(session.VideoId, token, s3UploadId, ct))
         {
             return null;
         }
 
         await using Heartbeat beat = new(uploads.HeartbeatInterval, alive => uploads.RenewAsync(session.VideoId, token, alive), time);
         using var lasting = CancellationTokenSource.CreateLinkedTokenSource(ct, beat.Lost);
-        await objects.AbortUploadsAsync(session.SourceKey, lasting.Token);
-        var s3UploadId = await objects.BeginUploadAsync(session.SourceKey, lasting.Token);
-        await objects.ConcatenateAsync(session.SourceKey, s3UploadId, [.. CopiesOf(session)], lasting.Token);
-        return await uploads.NoteS3UploadAsync(session.VideoId, token, s3UploadId, ct) ? s3UploadId : null;
+        await objects.ConcatenateAsync(session.SourceKey, s3UploadId, copies, session.PartBytes, lasting.Token);
+        return s3UploadId;
     }
 
     private static IEnumerable<ListedObject> CopiesOf(UploadSession session) =>

@@ -16,16 +16,27 @@ public sealed partial class ObjectStore
     /// through this process, two at a time.
     /// </summary>
     /// <exception cref="FileNotFoundException">A source is missing. A copy reports that as the store's 404.</exception>
-    public async Task ConcatenateAsync(string key, string uploadId, IReadOnlyList<ListedObject> sources, CancellationToken ct)
+    public Task ConcatenateAsync(string key, string uploadId, IReadOnlyList<ListedObject> sources, CancellationToken ct) =>
+        ConcatenateAsync(key, uploadId, sources, PartBytesOf(sources.Sum(source => source.Bytes), 8 << 20), ct);
+
+    /// <summary>The same, with parts of a given size.</summary>
+    public async Task ConcatenateAsync(
+        string key,
+        string uploadId,
+        IReadOnlyList<ListedObject> sources,
+        int partBytes,
+        CancellationToken ct
+    )
     {
-        var parts = SplitEqually(sources);
+        var parts = SplitEqually(sources, partBytes);
         ConcurrentQueue<int> uncopied = [];
         ParallelOptions AtATime(int count) => new() { MaxDegreeOfParallelism = count, CancellationToken = ct };
         await Parallel.ForAsync(0, parts.Count, AtATime(8), async (index, each) =>
         {
             // S3 copies a range only from a source of more than 5 MiB.
             if (
-                parts[index] is not [{ Bytes: > Limits.S3MinimumPartBytes } range]
+                parts[index]
+                    is not [({ Bytes: > Limits.S3MinimumPartBytes } or { Bytes: Limits.S3MinimumPartBytes, IsWhole: true }) and var range]
                 || !await TryCopyPartAsync(key, uploadId, index + 1, range, each)
             )
             {
@@ -36,9 +47,8 @@ public sealed partial class ObjectStore
     }
 
     /// <returns>The ranges of each part.</returns>
-    private static List<List<ObjectRange>> SplitEqually(IReadOnlyList<ListedObject> sources)
+    private static List<List<ObjectRange>> SplitEqually(IReadOnlyList<ListedObject> sources, int partBytes)
     {
-        var partBytes = PartBytesOf(sources.Sum(source => source.Bytes), 8 << 20);
         List<List<ObjectRange>> parts = [];
         var room = 0;
         foreach (var source in sources)
@@ -52,7 +62,7 @@ public sealed partial class ObjectStore
                 }
 
                 var bytes = (int)Math.Min(room, source.Bytes - from);
-                parts[^1].Add(new(source.Key, from, bytes));
+                parts[^1].Add(new(source.Key, from, bytes, IsWhole: bytes == source.Bytes));
                 from += bytes;
                 room -= bytes;
             }
@@ -79,8 +89,8 @@ public sealed partial class ObjectStore
                     DestinationKey = key,
                     UploadId = uploadId,
                     PartNumber = number,
-                    FirstByte = range.From,
-                    LastByte = range.Last,
+                    FirstByte = range.IsWhole ? null : range.From,
+                    LastByte = range.IsWhole ? null : range.Last,
                 },
                 ct
             );
@@ -114,7 +124,7 @@ public sealed partial class ObjectStore
         ArrayPool<byte>.Shared.Return(buffer); // not after a failure, when a request may still read it
     }
 
-    private readonly record struct ObjectRange(string Key, long From, int Bytes)
+    private readonly record struct ObjectRange(string Key, long From, int Bytes, bool IsWhole)
     {
         public long Last => From + Bytes - 1;
     }

@@ -313,10 +313,20 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
         MoveAsync(videoId, token, VideoTrigger.UploadExpired, transaction => UploadSessions.TellExpiredAsync(transaction, videoId, ct), ct);
 
     /// <summary>
-    /// Moves the video back to UPLOADING, where upload cleanup finds it: the store has neither the object nor the upload.
+    /// Moves a COMPLETING upload whose bytes the store has lost to ABORTING. In UPLOADING, its offset would tell a client that it is whole.
     /// </summary>
-    public Task<TransitionOutcome> ObjectMissingAsync(Guid videoId, long token, CancellationToken ct) =>
-        MoveAsync(videoId, token, VideoTrigger.ObjectMissing, _ => Task.CompletedTask, ct);
+    public Task<TransitionOutcome> AbandonLostAsync(Guid videoId, long token, CancellationToken ct) =>
+        MoveAsync(
+            videoId,
+            token,
+            VideoTrigger.ObjectMissing,
+            async transaction =>
+            {
+                await transaction.MoveAsync((await transaction.LockVideoAsync(videoId, ct))!, VideoTrigger.UploadExpired, null, ct);
+                await UploadSessions.TellExpiredAsync(transaction, videoId, ct);
+            },
+            ct
+        );
 
     /// <summary>Deletes the row of an aborted upload.</summary>
     public Task DeleteRowAsync(Guid videoId, CancellationToken ct) =>

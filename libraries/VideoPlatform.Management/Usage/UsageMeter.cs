@@ -65,7 +65,7 @@ public sealed class UsageMeter(LifecycleDatabase database, ObjectStore objects)
         {
             if (ObjectKeys.IsUploaded(videoId, key))
             {
-                source += bytes;
+                source += key.StartsWith(ObjectKeys.PartCopies(videoId), StringComparison.Ordinal) ? 0 : bytes;
             }
             else if (key.StartsWith(ObjectKeys.JobOutputs(videoId), StringComparison.Ordinal))
             {

@@ -80,6 +80,29 @@ public sealed partial class ModerationTests
     }
 
     [Fact]
+    public async Task The_copy_of_a_stream_s_part_does_not_count()
+    {
+        var (objects, video) = (_store.Get<ObjectStore>(), await _store.UploadedAsync(_owner.Id));
+        await objects.PutAsync(ObjectKeys.Source(video), new MemoryStream(new byte[70_000]), Ct);
+        await objects.PutAsync(ObjectKeys.PartCopy(video, 1), new MemoryStream(new byte[70_000]), Ct);
+        await _store.ExecuteAsync("update videos set source_bytes = 1 where id = $1", video);
+
+        var measured = await Poll.UntilAsync(
+            async () =>
+            {
+                await _store.ExecuteAsync("update video_usage set due = now() where video_id = $1", video);
+                await _host.Get<UsageMeter>().PassAsync(Ct);
+                return await _store.ScalarAsync<long>("select source from video_usage where video_id = $1", video);
+            },
+            bytes => bytes >= 70_000,
+            Timely.Within(10),
+            "the measurement"
+        );
+
+        Assert.Equal(70_000, measured);
+    }
+
+    [Fact]
     public async Task The_storage_quota_holds_on_every_way_in()
     {
         await SendAsync(_admin, $"PUT users/{_owner.Id}/storage-quota", 400, new { bytes = -1 });
