@@ -133,6 +133,20 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
         Assert.Equal(HttpStatusCode.NotFound, head.StatusCode);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_PATCH_takes_back_the_object_that_it_wrote_after_a_removal_had_begun(bool isLast)
+    {
+        var upload = await DeferredUpload.CreateAsync(_client);
+        _proxy.Before = _ => _store.Database.Source.ExecuteAsync("update videos set state = 'ABORTING'", [], default);
+
+        using var answer = await upload.TryAsync(_file, isLast ? [("Upload-Length", $"{_file.Length}")] : []);
+
+        Assert.Equal(HttpStatusCode.Locked, answer.StatusCode);
+        Assert.Empty(await _store.Get<ObjectStore>().ListAsync(ObjectKeys.Video(upload.Video), Ct).ToListAsync(Ct));
+    }
+
     [Fact]
     public async Task A_removal_that_has_lost_its_lease_removes_nothing()
     {

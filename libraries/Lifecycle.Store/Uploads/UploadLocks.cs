@@ -86,10 +86,13 @@ public sealed class UploadLocks(LifecycleDatabase database, UploadStore uploads)
 
     /// <summary>Records that the upload is durable up to <paramref name="received"/>, in whole parts and the tail.</summary>
     /// <param name="tails">The objects with the bytes after the last whole part, in order.</param>
-    /// <returns>False if the lock was lost. The offset is then unchanged.</returns>
+    /// <returns>False if the lock was lost, or the upload is being removed. The offset is then unchanged.</returns>
     public async Task<bool> CommitAsync(Guid id, long token, long received, string[] tails, CancellationToken ct) =>
         await database.Source.ExecuteAsync(
-            "update upload_sessions set received = $3, tail_key = $4, earlier_tails = $5 where id = $1 and lock_token = $2",
+            """
+            update upload_sessions s set received = $3, tail_key = $4, earlier_tails = $5
+            from videos v where s.id = $1 and s.lock_token = $2 and v.id = s.video_id and v.state = 'UPLOADING'
+            """,
             [id, token, received, tails.LastOrDefault(), tails.SkipLast(1).ToArray()],
             ct
         ) == 1;
