@@ -2467,7 +2467,6 @@ alter table spoken_words add FOREIGN KEY (video_id) REFERENCES videos(id) ON DEL
 alter table stream_steps add FOREIGN KEY (stream_id) REFERENCES streams(id) ON DELETE CASCADE;
 alter table streams add FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE SET NULL;
 alter table streams add FOREIGN KEY (owner_id) REFERENCES users(id);
-alter table sweeps add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;
 alter table task_runs add FOREIGN KEY (task_id) REFERENCES tasks(id) ON DELETE CASCADE;
 alter table tasks add FOREIGN KEY (job_id) REFERENCES jobs(id) ON DELETE CASCADE;
 alter table tasks add FOREIGN KEY (video_id) REFERENCES videos(id) ON DELETE CASCADE;

@@ -27,6 +27,8 @@ public sealed class SharedStore(Servers servers) : IAsyncLifetime
                 deleted = await Store.ExecuteAsync($"delete from {table} where id in (select id from {table} limit 500)");
             } while (deleted > 0);
         }
+
+        await Store.ExecuteAsync("delete from sweeps");
     }
 
     /// <summary>Returns the host with these settings, and starts it on the first call.</summary>
@@ -54,6 +56,9 @@ public sealed class SharedStore(Servers servers) : IAsyncLifetime
         Poll.UntilAsync(
             async () =>
             {
+                // A PATCH can write after its upload was removed. A worker would clean up after 5 s.
+                await Store.ExecuteAsync("update sweeps set due = due - interval '5 s' where video_id not in (select id from videos)");
+                await Store.Get<ObjectCleanup>().PassAsync(Ct);
                 var objects = Store.Get<ObjectStore>();
                 var keys = await objects.ListAsync("", Ct).Select(entry => entry.Key).ToListAsync(Ct);
                 keys.AddRange((await objects.ListUploadsAsync("", Ct)).Select(upload => upload.Key));

@@ -136,15 +136,34 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_PATCH_takes_back_the_object_that_it_wrote_after_a_removal_had_begun(bool isLast)
+    public async Task Cleanup_deletes_the_object_that_a_PATCH_wrote_after_its_upload_was_removed(bool isLast)
     {
         var upload = await DeferredUpload.CreateAsync(_client);
-        _proxy.Before = _ => _store.Database.Source.ExecuteAsync("update videos set state = 'ABORTING'", [], default);
-
+        var stored = _store.Get<ObjectStore>().ListAsync(ObjectKeys.Video(upload.Video), Ct);
+        _proxy.Before = async _ =>
+        {
+            await _store.ExecuteAsync("update videos set state = 'ABORTING' where id = $1", upload.Video);
+            await _store.Get<UploadStore>().DeleteRowAsync(upload.Video, default);
+        };
         using var answer = await upload.TryAsync(_file, isLast ? [("Upload-Length", $"{_file.Length}")] : []);
-
         Assert.Equal(HttpStatusCode.Locked, answer.StatusCode);
-        Assert.Empty(await _store.Get<ObjectStore>().ListAsync(ObjectKeys.Video(upload.Video), Ct).ToListAsync(Ct));
+        Assert.Single(await stored.ToListAsync(Ct));
+
+        await _store.ExecuteAsync("update sweeps set due = due - interval '1 minute'");
+        await _store.Get<ObjectCleanup>().PassAsync(Ct);
+
+        Assert.Empty(await stored.ToListAsync(Ct));
+    }
+
+    [Fact]
+    public async Task The_cleanup_of_a_removed_upload_spares_a_new_one_with_the_same_id()
+    {
+        await _store.ExecuteAsync("insert into sweeps (video_id, due) select id, now() - interval '1 s' from videos");
+
+        await _store.Get<ObjectCleanup>().PassAsync(Ct);
+
+        using var answer = await _client.CompleteAsync(_id);
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
     }
 
     [Fact]

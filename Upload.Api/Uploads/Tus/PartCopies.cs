@@ -4,33 +4,13 @@ using Lifecycle.Store.Objects;
 namespace Upload.Api.Uploads.Tus;
 
 /// <summary>Keeps a second copy of each part of a stream until its video exists, because the store can lose the parts (ADR 94).</summary>
-internal sealed class PartCopies(UploadStore uploads, UploadSessions sessions, ObjectStore objects, TimeProvider time)
+internal sealed class PartCopies(UploadStore uploads, ObjectStore objects, TimeProvider time)
 {
     /// <param name="session">With its length.</param>
     public static string[] KeysOf(UploadSession session) => session.HasCopies ? [.. CopiesOf(session).Select(copy => copy.Key)] : [];
 
-    public async Task PutAsync(UploadSession session, int number, PartBody part, CancellationToken ct)
-    {
-        if (!session.HasCopies)
-        {
-            return;
-        }
-
-        var key = ObjectKeys.PartCopy(session.VideoId, number);
-        try
-        {
-            await objects.PutAsync(key, part.Open(), ct);
-        }
-        finally
-        {
-            // A removal that began meanwhile can have listed the objects already.
-            using CancellationTokenSource within = new(UploadCompletion.Within, time);
-            if (await sessions.FindAsync(session.Id, within.Token) is null)
-            {
-                await objects.DeleteAsync([key], within.Token);
-            }
-        }
-    }
+    public Task PutAsync(UploadSession session, int number, PartBody part, CancellationToken ct) =>
+        session.HasCopies ? objects.PutAsync(ObjectKeys.PartCopy(session.VideoId, number), part.Open(), ct) : Task.CompletedTask;
 
     /// <summary>Fills a new multipart upload from the copies. After a crash, this begins again.</summary>
     /// <returns>Its id, or <see langword="null"/> if a copy is missing or another process has taken over.</returns>

@@ -195,15 +195,7 @@ internal sealed class TusPatch : IAsyncDisposable
     {
         await (_tail.CanGrow ? Task.CompletedTask : JoinAsync());
         var key = await _tail.PutAsync(_held.Token, Arrived, _buffer!, _within.Token);
-        try
-        {
-            await CommitAsync(Arrived, _known > 0 ? [.. _tail.Keys, key] : [key]);
-        }
-        catch (LockLostException)
-        {
-            await _tail.RemoveAsync([key]);
-            throw;
-        }
+        await CommitAsync(Arrived, _known > 0 ? [.. _tail.Keys, key] : [key]);
     }
 
     /// <summary>Ends a recording with what fits. Any other upload stays as it was before the buffer.</summary>

@@ -74,10 +74,7 @@ public sealed partial class ObjectCleanup(LifecycleDatabase database, ObjectStor
             await objects.AbortUploadAsync(key, id, ct);
         }
 
-        if (
-            (due.Purges || needed is null or { State: VideoState.Deleted } || await IsPrivateAsync(connection, due.VideoId, ct))
-            && await PurgeAsync(connection, due.VideoId, ct) is { } reason
-        )
+        if ((due.Purges || await IsHiddenAsync(connection, due.VideoId, ct)) && await PurgeAsync(connection, due.VideoId, ct) is { } reason)
         {
             Log.NotForgotten(logger, due.VideoId, reason);
             await PostponeAsync(connection, due.VideoId, due.Due, ct);
@@ -100,8 +97,13 @@ public sealed partial class ObjectCleanup(LifecycleDatabase database, ObjectStor
         return await cdn.PurgeAsync($"{videoId}", ct) ?? (streamId is null ? null : await cdn.PurgeAsync(streamId, ct));
     }
 
-    private static Task<bool> IsPrivateAsync(NpgsqlConnection connection, Guid videoId, CancellationToken ct) =>
-        connection.ScalarAsync<bool>($"select not {AccessSql.IsOpen} from videos v where id = $1", [videoId], ct);
+    /// <summary>False for an aborted upload, which has no row and was never served.</summary>
+    private static Task<bool> IsHiddenAsync(NpgsqlConnection connection, Guid videoId, CancellationToken ct) =>
+        connection.ScalarAsync<bool>(
+            $"select exists (select from videos v where id = $1 and (state = 'DELETED' or not {AccessSql.IsOpen}))",
+            [videoId],
+            ct
+        );
 
     private static partial class Log
     {

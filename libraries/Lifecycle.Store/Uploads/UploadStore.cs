@@ -328,9 +328,14 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
             ct
         );
 
-    /// <summary>Deletes the row of an aborted upload.</summary>
-    public Task DeleteRowAsync(Guid videoId, CancellationToken ct) =>
-        database.Source.ExecuteAsync("delete from videos where id = $1 and state = 'ABORTING'", [videoId], ct);
+    /// <summary>Deletes the row of an aborted upload. Object cleanup removes what a request writes after that.</summary>
+    public async Task DeleteRowAsync(Guid videoId, CancellationToken ct)
+    {
+        await using var transaction = await database.BeginAsync(ct);
+        await transaction.SweepAsync(videoId, ct);
+        await transaction.Connection.ExecuteAsync("delete from videos where id = $1 and state = 'ABORTING'", [videoId], ct);
+        await transaction.CommitAsync(ct);
+    }
 
     /// <summary>Takes over at most <paramref name="most"/> uploads with an expired lease. Each gets a new token and a new lease.</summary>
     public async Task<IReadOnlyList<ExpiredUpload>> TakeOverExpiredAsync(int most, CancellationToken ct) =>
