@@ -158,6 +158,21 @@ public sealed class ChunkUploadTests(SharedStore shared) : IClassFixture<SharedS
     }
 
     [Fact]
+    public async Task An_upload_cannot_take_the_id_of_a_recording_that_a_stream_will_make()
+    {
+        var id = await _store.ScalarAsync<Guid>(
+            """
+            insert into streams (id, title, start_time, ingest_endpoints, request_sha256, status, workflow_state, video_id)
+            values ('lecture', 'Lecture', now(), '[]', '', 'LIVE', 'WorkflowSucceeded', gen_random_uuid()) returning video_id
+            """
+        );
+
+        using var answer = await _host.Http.PostAsync($"/upload/{id}", Form("film.mp4", "My Video"), Ct);
+
+        await answer.ProblemAsync(409, "video-taken");
+    }
+
+    [Fact]
     public async Task Two_uploads_under_one_id_in_the_same_moment_are_one_and_a_409()
     {
         var id = Guid.NewGuid();

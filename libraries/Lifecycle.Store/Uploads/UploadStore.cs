@@ -46,9 +46,13 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
 
     public TimeSpan HeartbeatInterval => leases.Value.HeartbeatInterval;
 
-    /// <summary>Whether the id belongs to a video, including deleted ones.</summary>
+    /// <summary>Whether the id belongs to a video, even a deleted one, or is reserved for the recording of a stream.</summary>
     public Task<bool> IsTakenAsync(Guid videoId, CancellationToken ct) =>
-        database.Source.ScalarAsync<bool>("select exists (select from videos where id = $1)", [videoId], ct);
+        database.Source.ScalarAsync<bool>(
+            "select exists (select from videos where id = $1) or exists (select from streams where video_id = $1)",
+            [videoId],
+            ct
+        );
 
     /// <summary>Returns the object that an upload writes.</summary>
     public async Task<string> SourceKeyAsync(Guid videoId, CancellationToken ct) =>
