@@ -156,6 +156,14 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_removal_of_an_upload_without_tails_gives_cleanup_no_work()
+    {
+        (await _client.AbortAsync(_id)).Dispose();
+
+        Assert.Equal(0, await _store.ScalarAsync<long>("select (select count(*) from videos) + (select count(*) from sweeps)"));
+    }
+
+    [Fact]
     public async Task The_cleanup_of_a_removed_upload_spares_a_new_one_with_the_same_id()
     {
         await _store.ExecuteAsync("insert into sweeps (video_id, due) select id, now() - interval '1 s' from videos");

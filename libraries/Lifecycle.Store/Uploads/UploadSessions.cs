@@ -296,7 +296,7 @@ public sealed class UploadSessions(LifecycleDatabase database, UploadStore uploa
     {
         if (
             await transaction.Connection.ScalarAsync<bool>(
-                "select exists (select from upload_sessions where video_id = $1 and kind = 'tus')",
+                "select exists (select from upload_sessions where video_id = $1 and kind in ('tus', 'partial'))",
                 [videoId],
                 ct
             )

@@ -332,11 +332,11 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
             ct
         );
 
-    /// <summary>Deletes the row of an aborted upload. Object cleanup removes what a request writes after that.</summary>
+    /// <summary>Deletes the row of an aborted upload. Object cleanup removes what a PATCH writes after that.</summary>
     public async Task DeleteRowAsync(Guid videoId, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
-        await transaction.SweepAsync(videoId, ct);
+        await UploadSessions.SweepTailsAsync(transaction, videoId, ct);
         await transaction.Connection.ExecuteAsync("delete from videos where id = $1 and state = 'ABORTING'", [videoId], ct);
         await transaction.CommitAsync(ct);
     }
