@@ -11,12 +11,14 @@ namespace Lifecycle.Tests;
 public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
 {
     private readonly byte[] _file = SessionClient.Random(1000);
+
+    /// <summary>The ids of the multipart uploads. Requests would be too many, because the S3 client retries Ceph's refusal.</summary>
+    private readonly HashSet<string> _completions = [];
     private TestStore _store = null!;
     private S3Proxy _proxy = null!;
     private ApiHost _host = null!;
     private SessionClient _client = null!;
     private Guid _id;
-    private int _completions;
     private int _copiedParts;
 
     public async ValueTask InitializeAsync()
@@ -71,7 +73,7 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
 
         File.Delete(path);
         await _store.SourceIsAsync(video.Id, _file);
-        Assert.Equal(2, _completions);
+        Assert.Equal(2, _completions.Count);
         Assert.Equal(_file.Length, await _store.Get<UploadStore>().StoredBytesAsync(Ct));
     }
 
@@ -88,7 +90,7 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
         var video = await new VideoPlatformClient(_client.Http.BaseAddress!, _client.ApiKey).UploadStreamAsync(stream, ct: Ct);
 
         await _store.SourceIsAsync(video.Id, file);
-        Assert.Equal(losses + 1, _completions);
+        Assert.Equal(losses + 1, _completions.Count);
         Assert.Equal(losses * (bytes / (5 << 20)), _copiedParts); // only the last part passes through the API
     }
 
@@ -104,7 +106,7 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
         await recording.AbandonAsync(_store);
 
         await _store.SourceIsAsync(recording.Video, file);
-        Assert.Equal(2, _completions);
+        Assert.Equal(2, _completions.Count);
         await Poll.UntilAsync(
             () => _store.Get<ObjectStore>().ListAsync(ObjectKeys.Video(recording.Video), Ct).CountAsync(Ct).AsTask(),
             count => count == 1,
@@ -202,7 +204,12 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
         _proxy.Before = async request =>
         {
             Interlocked.Add(ref _copiedParts, request.Headers.ContainsKey("x-amz-copy-source") ? 1 : 0);
-            if (request.Method == "POST" && request.Query["uploadId"] is [{ } upload] && _completions++ < completions)
+            if (
+                request.Method == "POST"
+                && request.Query["uploadId"] is [{ } upload]
+                && _completions.Add(upload)
+                && _completions.Count <= completions
+            )
             {
                 var key = ObjectKeys.Source(await _store.ScalarAsync<Guid>("select id from videos"));
                 await objects.AbortUploadAsync(key, upload, default);

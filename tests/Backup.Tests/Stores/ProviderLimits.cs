@@ -9,6 +9,7 @@ namespace Backup.Tests.Stores;
 internal sealed class ProviderLimits(string provider, Uri store)
 {
     private readonly ConcurrentDictionary<(string Upload, int Number), long> _parts = new();
+    private readonly ConcurrentDictionary<string, long> _objects = new(StringComparer.Ordinal);
 
     /// <summary>Whether the key can create buckets, as a test class does for itself.</summary>
     public bool CreatesBuckets { get; init; }
@@ -33,9 +34,15 @@ internal sealed class ProviderLimits(string provider, Uri store)
         var upload = query["uploadId"].ToString();
         if (int.TryParse(query["partNumber"], out var number))
         {
-            _parts[(upload, number)] = RangeHeaderValue.TryParse(headers["x-amz-copy-source-range"], out var copied)
-                ? copied.Ranges.Sum(range => range.To - range.From + 1 ?? 0)
+            _parts[(upload, number)] =
+                RangeHeaderValue.TryParse(headers["x-amz-copy-source-range"], out var copied)
+                    ? copied.Ranges.Sum(range => range.To - range.From + 1 ?? 0)
+                : headers["x-amz-copy-source"] is [{ } whole] ? _objects.GetValueOrDefault(Uri.UnescapeDataString(whole).TrimStart('/'))
                 : request.ContentLength ?? 0;
+        }
+        else if (request.Method == "PUT")
+        {
+            _objects[request.Path.Value!.TrimStart('/')] = request.ContentLength ?? 0;
         }
 
         var isBucket = request.Path.Value!.Trim('/').Split('/').Length == 1;
