@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Bench.Quality;
+using VideoPlatform.AppHost.Servers;
 
 namespace Bench.Lectures;
 
@@ -28,8 +29,8 @@ internal static class LecturesBench
         var minute = await Task.WhenAll(lectures.Select(each => LectureClips.LoopAsync(session, each, 1, ct)));
         var whole = session.Quick ? [] : await Task.WhenAll(lectures.Select(each => LectureClips.LoopAsync(session, each, 10, ct)));
         Lecture[] all = [.. minute, .. whole];
+        var released = session.Quick ? null : await PublishReleasedAsync(session, minute, ct); // first, because its build can fail
         var ours = await PublishAsync(session, ".", [], all, ct);
-        var released = session.Quick ? null : await PublishReleasedAsync(session, minute, ct);
 
         var worst = 0.0;
         foreach (var lecture in all)
@@ -62,7 +63,14 @@ internal static class LecturesBench
         const string Unpack = """[[ -e $2/run ]] || git archive "$1" | tar -x -C "$2" """;
         var tree = Directory.CreateDirectory(Path.Combine(QualityClips.Cache, Release)).FullName;
         await Tool.RunAsync(".", ["bash", "-o", "pipefail", "-c", Unpack, "unpack", Release, tree], ct);
-        return await PublishAsync(session, tree, [$"ArtifactsPath={tree}/artifacts"], lectures, ct);
+        var dotnet = $"{PinnedPrograms.PrefixOf(Environment.CurrentDirectory, "dotnet-10")}/lib/dotnet";
+        string[] environment =
+        [
+            $"ArtifactsPath={tree}/artifacts",
+            $"DOTNET_ROOT={dotnet}",
+            $"PATH={dotnet}:{Environment.GetEnvironmentVariable("PATH")}",
+        ];
+        return await PublishAsync(session, tree, environment, lectures, ct);
     }
 
     private static async Task<Dictionary<Lecture, Cost>> PublishAsync(
