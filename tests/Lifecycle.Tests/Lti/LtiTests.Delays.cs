@@ -1,6 +1,7 @@
 using Lifecycle.Tests.Access;
 using Microsoft.Extensions.DependencyInjection;
 using Testing.Lti;
+using VideoPlatform.Data;
 using VideoPlatform.Management.Lti;
 
 namespace Lifecycle.Tests.Lti;
@@ -60,6 +61,24 @@ public sealed partial class LtiTests
         {
             await _admin.TryAsync($"DELETE {slowPlatform}", null);
         }
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task A_launch_that_queues_too_long_is_asked_to_try_again()
+    {
+        var launches = await Task.WhenAll(Enumerable.Range(0, 10).Select(pupil => SignAsync(_lms.ClaimsOf($"pupil {pupil}", "a"))));
+        await using var connection = await shared.Store.Database.Source.OpenConnectionAsync(Ct);
+        await using var transaction = await connection.BeginTransactionAsync(Ct);
+        await connection.ExecuteAsync("set local idle_in_transaction_session_timeout = 0", [], Ct);
+        await connection.ExecuteAsync("lock table lti_sessions in share mode", [], Ct);
+
+        var answers = await Task.WhenAll(launches.Select(launch => _host.Http.TryAsync("POST auth/lti/launch", launch)));
+        await transaction.CommitAsync(Ct);
+
+        Assert.All(answers, answer => Assert.Equal("503 unavailable", answer.Outcome));
+        Assert.Contains(answers, answer => answer.Body.Field("detail") == "Too many launches are waiting. Try again.");
+        await OpenAsync(await LaunchAsync("pupil 9", "a"));
     }
 
     [Fact]
