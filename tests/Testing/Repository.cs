@@ -1,4 +1,5 @@
 using System.IO.Enumeration;
+using VideoPlatform.AppHost.Servers;
 
 namespace Testing;
 
@@ -26,6 +27,12 @@ public static class Repository
     /// <summary>The project files of the product, without tests and benchmarks, as paths relative to the root.</summary>
     public static IReadOnlyList<string> Projects =>
         field ??= [.. Files(".csproj").Where(file => file.Split(Path.DirectorySeparatorChar)[0] is not ("tests" or "bench"))];
+
+    /// <summary>The folder of the .NET that builds and runs releases up to 1.0.0.</summary>
+    public static string Dotnet10 =>
+        PinnedPrograms.PrefixOf(Root, "dotnet-10") is { } prefix
+            ? $"{prefix}/lib/dotnet"
+            : throw new InvalidOperationException("This version needs .NET 10. Run: scripts/setup --dotnet-10");
 
     public static string PathOf(string relative) => Path.Combine(Root, relative);
 

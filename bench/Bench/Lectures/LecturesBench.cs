@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Bench.Quality;
-using VideoPlatform.AppHost.Servers;
+using Testing;
 
 namespace Bench.Lectures;
 
@@ -63,12 +63,11 @@ internal static class LecturesBench
         const string Unpack = """[[ -e $2/run ]] || git archive "$1" | tar -x -C "$2" """;
         var tree = Directory.CreateDirectory(Path.Combine(QualityClips.Cache, Release)).FullName;
         await Tool.RunAsync(".", ["bash", "-o", "pipefail", "-c", Unpack, "unpack", Release, tree], ct);
-        var dotnet = $"{PinnedPrograms.PrefixOf(Environment.CurrentDirectory, "dotnet-10")}/lib/dotnet";
         string[] environment =
         [
             $"ArtifactsPath={tree}/artifacts",
-            $"DOTNET_ROOT={dotnet}",
-            $"PATH={dotnet}:{Environment.GetEnvironmentVariable("PATH")}",
+            $"DOTNET_ROOT={Repository.Dotnet10}",
+            $"PATH={Repository.Dotnet10}:{Environment.GetEnvironmentVariable("PATH")}",
         ];
         return await PublishAsync(session, tree, environment, lectures, ct);
     }

@@ -1,5 +1,4 @@
 using AppHost.Tests.Releases;
-using VideoPlatform.AppHost.Servers;
 
 namespace AppHost.Tests.Deployments;
 
@@ -128,9 +127,7 @@ internal sealed class PreviousVersion : IDisposable
     public void Dispose() => _lock.Dispose();
 
     private static string DotnetRootOf(string globalJson) =>
-        !globalJson.Contains("\"10.", StringComparison.Ordinal) ? TestPrograms.DotnetRoot
-        : PinnedPrograms.PrefixOf(Repository.Root, "dotnet-10") is { } prefix ? $"{prefix}/lib/dotnet"
-        : throw new InvalidOperationException("This version needs .NET 10. Run: scripts/setup --tests --soak");
+        globalJson.Contains("\"10.", StringComparison.Ordinal) ? Repository.Dotnet10 : TestPrograms.DotnetRoot;
 
     private static async Task<string> NameAsync()
     {
