@@ -67,6 +67,7 @@ public sealed partial class LtiTests
     [Trait("Category", "Long")]
     public async Task A_launch_that_queues_too_long_is_asked_to_try_again()
     {
+        // A launch holds one of the three slots until its command times out after 15 s, so the last ones queue for more than 25 s.
         var launches = await Task.WhenAll(Enumerable.Range(0, 10).Select(pupil => SignAsync(_lms.ClaimsOf($"pupil {pupil}", "a"))));
         await using var connection = await shared.Store.Database.Source.OpenConnectionAsync(Ct);
         await using var transaction = await connection.BeginTransactionAsync(Ct);
