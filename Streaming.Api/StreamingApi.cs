@@ -61,7 +61,7 @@ public static class StreamingApi
         builder.Services.AddVideoEvents<VideoCacheUpdater>();
         builder.Services.AddHostedService(services => services.GetRequiredService<VideoCacheUpdater>());
 
-        builder.Services.AddLiveStreams().AddBeacons();
+        builder.Services.AddLiveStreams().AddBeacons().AddHostedService<WarmUp>();
 
         // 5. Connections.
         builder.Services.AddSingleton<IMemoryPoolFactory<byte>, TransportMemory>();

@@ -61,6 +61,10 @@ public sealed class LiveCatalogue(LifecycleDatabase database)
             ct
         ) ?? LiveStart.Beginning;
 
+    /// <returns>Any one stream that is live, or <see langword="null"/>.</returns>
+    public Task<string?> AnyLiveAsync(CancellationToken ct) =>
+        database.Source.FirstAsync("select id from streams where status = 'LIVE' limit 1", [], row => row.GetString(0), ct);
+
     /// <summary>Tries to keep what all readers see of a running stream unchanged until the current second has ended.</summary>
     public Task HoldAsync(string streamId, CancellationToken ct) =>
         database.Source.ExecuteAsync("select hold_playlists($1)", [streamId], ct);

@@ -194,6 +194,15 @@ public sealed partial class VideoStore(LifecycleDatabase database)
             ct
         );
 
+    /// <returns>Any one video in this state, or <see langword="null"/>.</returns>
+    public Task<Guid?> AnyAsync(VideoState state, CancellationToken ct) =>
+        database.Source.FirstAsync<Guid?>(
+            "select id from videos where state = $1 limit 1",
+            [VideoLifecycle.Table.NameOf(state)],
+            row => row.GetGuid(0),
+            ct
+        );
+
     /// <summary>Lists the replaced versions that their viewers can still play.</summary>
     public async Task<IReadOnlyList<KeptVersion>> KeptAsync(Guid videoId, CancellationToken ct) =>
         await database.Source.ListAsync(
