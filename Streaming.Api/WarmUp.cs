@@ -1,7 +1,6 @@
 using Lifecycle.Contracts.Videos;
 using Lifecycle.Store.Live;
 using Lifecycle.Store.Videos;
-using Polly;
 using Streaming.Api.Live;
 using Streaming.Api.Videos;
 
@@ -12,13 +11,7 @@ namespace Streaming.Api;
 /// thirty times the CPU time of later ones. On a busy machine, that would pass <see cref="StreamingOptions.PlaylistReadSeconds"/>, and
 /// viewers would get 503.
 /// </summary>
-internal sealed partial class WarmUp(
-    VideoStore store,
-    LiveReading live,
-    [FromKeyedServices(StoreRetries.Read)] ResiliencePipeline retries,
-    ILoggerFactory loggers,
-    ILogger<WarmUp> logger
-) : IHostedService
+internal sealed partial class WarmUp(VideoStore store, LiveReading live, ILoggerFactory loggers) : IHostedService
 {
     private static readonly TimeSpan _within = TimeSpan.FromSeconds(10);
 
@@ -31,12 +24,13 @@ internal sealed partial class WarmUp(
         }
         catch (Exception exception) // the replica works without it
         {
-            Log.Skipped(logger, exception.Message);
+            Log.Skipped(loggers.CreateLogger<WarmUp>(), exception.Message);
         }
     }
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
+    /// <summary>Not through the caches that requests use: those give up at a request's time limit, and keep what they read.</summary>
     private async Task ReadAsync(CancellationToken ct)
     {
         foreach (var state in (VideoState[])[VideoState.Ready, VideoState.Processing])
@@ -55,12 +49,13 @@ internal sealed partial class WarmUp(
 
     private async Task ReadVideoAsync(Guid videoId, CancellationToken ct)
     {
-        if (await retries.ExecuteAsync(async within => await store.PublishedAsync(videoId, within), ct) is { Catalogue: not null } video)
+        var video = await live.Retries.ExecuteAsync(async within => await store.PublishedAsync(videoId, within), ct);
+        if (video is { Catalogue: not null })
         {
             _ = ServedVideo.Read(video, [], null);
         }
 
-        await new EarlyVideo(videoId, store, retries, _within, live.Time, loggers.CreateLogger<EarlyVideo>()).ReadAsync();
+        await new EarlyVideo(videoId, store, live.Retries, _within, live.Time, loggers.CreateLogger<EarlyVideo>()).ReadAsync();
     }
 
     private async Task ReadBroadcastAsync(string streamId, CancellationToken ct)

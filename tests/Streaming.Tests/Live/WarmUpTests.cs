@@ -1,4 +1,5 @@
 using System.Net;
+using Npgsql;
 using VideoPlatform.Data;
 
 namespace Streaming.Tests.Live;
@@ -13,9 +14,7 @@ public sealed class WarmUpTests(LiveStack stack) : IClassFixture<LiveStack>
     public async Task A_replica_reads_what_playlists_need_before_it_listens(string table)
     {
         var broadcast = await AddContentAsync();
-        await using var connection = await stack.Store.Database.Source.OpenConnectionAsync(Ct);
-        await using var transaction = await connection.BeginTransactionAsync(Ct);
-        await connection.ExecuteAsync($"lock table {table}", [], Ct);
+        await using var connection = await LockAsync(table);
 
         var starting = Task.Run(() => stack.StartReplicaAsync());
         await Poll.UntilAsync(
@@ -30,7 +29,7 @@ public sealed class WarmUpTests(LiveStack stack) : IClassFixture<LiveStack>
             $"a read of {table}"
         );
         Assert.False(starting.IsCompleted);
-        await transaction.CommitAsync(Ct);
+        await connection.ExecuteAsync("commit", [], Ct);
 
         Assert.Equal(HttpStatusCode.OK, await (await starting).StatusAsync($"{broadcast.Path}/manifest"));
     }
@@ -55,14 +54,18 @@ public sealed class WarmUpTests(LiveStack stack) : IClassFixture<LiveStack>
     public async Task A_replica_starts_although_its_read_does_not_end()
     {
         var broadcast = await AddContentAsync();
-        await using var connection = await stack.Store.Database.Source.OpenConnectionAsync(Ct);
-        await using var transaction = await connection.BeginTransactionAsync(Ct);
-        await connection.ExecuteAsync("set local idle_in_transaction_session_timeout = 0", [], Ct);
-        await connection.ExecuteAsync("lock table early_segments", [], Ct);
+        await using var connection = await LockAsync("early_segments");
 
         var replica = await stack.StartReplicaAsync().WaitAsync(Timely.Within(20), Ct);
 
         Assert.Equal(HttpStatusCode.OK, await replica.StatusAsync($"{broadcast.Path}/manifest"));
+    }
+
+    private async Task<NpgsqlConnection> LockAsync(string table)
+    {
+        var connection = await stack.Store.Database.Source.OpenConnectionAsync(Ct);
+        await connection.ExecuteAsync($"begin; set local idle_in_transaction_session_timeout = 0; lock table {table}", [], Ct);
+        return connection;
     }
 
     private async Task<Broadcast> AddContentAsync()
