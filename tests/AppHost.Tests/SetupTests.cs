@@ -42,6 +42,15 @@ public sealed class SetupTests : IDisposable
     }
 
     [Fact]
+    public async Task Every_lane_gets_the_programs_without_which_tests_are_left_out()
+    {
+        var lines = await RunAsync("installer micromamba ''; setup --tests; ls clone/artifacts/programs");
+
+        Assert.Contains("exit 0", lines);
+        Assert.All(["geckodriver", "helm", "mediamtx"], list => Assert.Contains(list, lines));
+    }
+
+    [Fact]
     public async Task A_failed_installation_shows_its_last_lines_and_is_repeated_from_the_beginning()
     {
         var lines = await RunAsync(

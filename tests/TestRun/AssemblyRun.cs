@@ -119,7 +119,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
             .. TestPrograms.HasGeckodriver ? [] : Without("Firefox"),
             .. TestPrograms.HasHelm ? [] : Without("Helm"),
             .. TestPrograms.HasMediaMtx ? [] : Without("MediaMtx"),
-            .. Directory.Exists("/sys/fs/cgroup/memory") ? [] : Without("CgroupV1"),
+            .. TestPrograms.HasCgroupV1 ? [] : Without("CgroupV1"),
         ];
         string[] command = ["dotnet", "exec", Repository.ProgramOf(assembly.Name), "-noColor", "-noLogo", "-preEnumerateTheories"];
         ProcessStartInfo start = new("nice", ["-n", assembly.InBackground ? "19" : "0", .. command, "-result-xml", xml, .. selection])

@@ -77,9 +77,14 @@ if (!TestPrograms.HasMediaMtx)
     Console.WriteLine("SRT and WHIP pushes are not tested. Installing MediaMTX needs micromamba.");
 }
 
-if (lane is Lane.Thorough or Lane.Browser && !TestPrograms.HasGeckodriver)
+if (!TestPrograms.HasGeckodriver)
 {
     Console.WriteLine("Firefox is not tested. Installing geckodriver needs micromamba.");
+}
+
+if (lane == Lane.Containers && !TestPrograms.HasCgroupV1)
+{
+    Console.WriteLine("The installation on a new server is not tested. It needs cgroup v1.");
 }
 
 // Ctrl-C reaches the running assemblies too. No further assembly is started.

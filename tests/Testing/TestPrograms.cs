@@ -28,6 +28,8 @@ public static class TestPrograms
     public static bool HasGeckodriver =>
         !PinnedPrograms.PrefersDistribution && PinnedPrograms.PrefixOf(Repository.Root, "geckodriver") is not null;
 
+    public static bool HasCgroupV1 => Directory.Exists("/sys/fs/cgroup/memory");
+
     [ModuleInitializer]
     [SuppressMessage("Usage", "CA2255", Justification = "Every test assembly loads this one to order its tests.")]
     internal static void PutOnPath()

@@ -10,6 +10,7 @@ public sealed class ReleaseLaneTests : IDisposable
           --full) echo "7 passed, 1 failed"; exit 1 ;;
           --browser) echo "Firefox is not tested. Installing geckodriver needs micromamba." ;;
           --soak) echo "0 passed, 1 failed"; exit 1 ;;
+          --stores) echo "The installation on a new server is not tested. It needs cgroup v1." ;;
           --containers) kill -TERM $PPID; exit 130 ;;
         esac
         echo "8 passed, 0 failed"
@@ -34,17 +35,20 @@ public sealed class ReleaseLaneTests : IDisposable
             --ffmpeg 5.1 passed 8 passed, 0 failed
             --ffmpeg 7.1 passed 8 passed, 0 failed
             --soak not run
-            --stores passed 8 passed, 0 failed
+            --stores not run in part: 8 passed, 0 failed
             --containers not run
             --cluster not run
             --faults not run
 
-            4 passed, 6 failed
+            3 passed, 7 failed
             """,
             await RunAsync("! tests/release > artifacts/out && tail -n 12 artifacts/out | tr -s ' ' | sed 's/ $//'")
         );
         const string Again = "rm artifacts/ran; tests/release > artifacts/out && xargs < artifacts/ran";
-        Assert.Equal("--full --browser --soak --containers --cluster --faults", await RunAsync($"touch artifacts/mended; {Again}"));
+        Assert.Equal(
+            "--full --browser --soak --stores --containers --cluster --faults",
+            await RunAsync($"touch artifacts/mended; {Again}")
+        );
         Assert.StartsWith("--thorough --full", await RunAsync($"{Commit}; {Again}"), StringComparison.Ordinal);
         Assert.Contains("Commit or stash", await RunAsync("touch new; ! tests/release"), StringComparison.Ordinal);
     }
