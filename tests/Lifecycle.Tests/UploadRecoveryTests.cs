@@ -157,6 +157,45 @@ public sealed class UploadRecoveryTests(Servers servers) : IAsyncLifetime
         Assert.Empty(await stored.ToListAsync(Ct));
     }
 
+    /// <summary>A replica can be frozen for longer than its lease, and the store can execute a request that was cancelled.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Cleanup_aborts_the_S3_upload_that_began_after_its_upload_was_removed(bool isTus)
+    {
+        Guid video = default;
+        _proxy.Before = async request =>
+        {
+            if (request.Method == "POST")
+            {
+                video = await _store.ScalarAsync<Guid>("update videos set state = 'ABORTING' where s3_upload_id is null returning id");
+                await _store.Get<UploadStore>().DeleteRowAsync(video, default);
+            }
+        };
+        using var answer = await (
+            isTus ? DeferredUpload.PostAsync(_client, "filename") : _client.InitiateAsync(new { filename = "a.mp4", total_size = 1 })
+        );
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
+        var objects = _store.Get<ObjectStore>();
+        Assert.Single(await objects.ListUploadsAsync(ObjectKeys.Video(video), Ct));
+
+        await _store.ExecuteAsync("update sweeps set due = due - interval '1 minute'");
+        await _store.Get<ObjectCleanup>().PassAsync(Ct);
+
+        Assert.Empty(await objects.ListUploadsAsync(ObjectKeys.Video(video), Ct));
+    }
+
+    [Fact]
+    public async Task The_removal_of_a_replacement_without_an_S3_upload_sweeps_the_video_that_it_was_for()
+    {
+        var (target, replacement) = (await _store.ScalarAsync<Guid>("select id from videos"), Guid.CreateVersion7());
+        await _store.ExecuteAsync("insert into videos (id, state, replaces) values ($1, 'ABORTING', $2)", replacement, target);
+
+        await _store.Get<UploadStore>().DeleteRowAsync(replacement, Ct);
+
+        Assert.Equal([target], await _store.QueryAsync("select distinct video_id from sweeps", row => row.GetGuid(0)));
+    }
+
     [Fact]
     public async Task The_removal_of_an_upload_without_tails_gives_cleanup_no_work()
     {

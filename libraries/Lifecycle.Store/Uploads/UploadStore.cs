@@ -332,11 +332,18 @@ public sealed class UploadStore(LifecycleDatabase database, Quotas quotas, IOpti
             ct
         );
 
-    /// <summary>Deletes the row of an aborted upload. Object cleanup removes what a PATCH writes after that.</summary>
+    /// <summary>Deletes the row of an aborted upload. Object cleanup removes what a request writes after that.</summary>
     public async Task DeleteRowAsync(Guid videoId, CancellationToken ct)
     {
         await using var transaction = await database.BeginAsync(ct);
         await UploadSessions.SweepTailsAsync(transaction, videoId, ct);
+        // Until its id is noted, the S3 upload can still begin. That of a replacement is among the objects of the video that it is for.
+        const string NotBegun = "select coalesce(replaces, id) from videos where id = $1 and s3_upload_id is null";
+        if (await transaction.Connection.ScalarAsync<Guid>(NotBegun, [videoId], ct) is var swept && swept != default)
+        {
+            await transaction.SweepAsync(swept, ct);
+        }
+
         await transaction.Connection.ExecuteAsync("delete from videos where id = $1 and state = 'ABORTING'", [videoId], ct);
         await transaction.CommitAsync(ct);
     }
