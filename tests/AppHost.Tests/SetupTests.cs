@@ -50,6 +50,17 @@ public sealed class SetupTests : IDisposable
         Assert.All(["geckodriver", "helm", "mediamtx"], list => Assert.Contains(list, lines));
     }
 
+    [Theory]
+    [InlineData("--thorough")]
+    [InlineData("--full")]
+    [InlineData("--containers")]
+    public async Task Every_lane_that_tests_the_alerts_gets_promtool(string lane)
+    {
+        var lines = await RunAsync($"installer micromamba ''; setup --tests {lane}");
+
+        Assert.Matches("needs:.* (promtool|prometheus)[ .]", lines[^2]);
+    }
+
     [Fact]
     public async Task A_failed_installation_shows_its_last_lines_and_is_repeated_from_the_beginning()
     {
