@@ -246,7 +246,7 @@ foreach (var slow in overBudget)
 }
 
 var passed = runs.Sum(run => run.Passed);
-var broken = runs.Sum(run => run.Broken) + (passed == 0 ? 1 : 0) + (isCI ? overBudget.Count : 0);
+var broken = Math.Max(runs.Sum(run => run.Broken), passed == 0 ? 1 : 0) + (isCI ? overBudget.Count : 0); // a run without tests fails
 if (broken > 0)
 {
     Console.WriteLine($"\nLogs: {results}. To repeat this order, add --seed {seed}");

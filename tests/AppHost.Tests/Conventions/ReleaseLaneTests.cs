@@ -11,7 +11,7 @@ public sealed class ReleaseLaneTests : IDisposable
           --browser) echo "Firefox is not tested. Installing geckodriver needs micromamba." ;;
           --soak) echo "0 passed, 1 failed"; exit 1 ;;
           --stores) echo "The installation on a new server is not tested. It needs cgroup v1." ;;
-          --containers) kill -TERM $PPID; exit 130 ;;
+          --containers) kill -TERM $PPID; echo "0 passed, 1 failed"; exit 130 ;;
         esac
         echo "8 passed, 0 failed"
         """;
@@ -34,7 +34,7 @@ public sealed class ReleaseLaneTests : IDisposable
             --browser not run in part: 8 passed, 0 failed
             --ffmpeg 5.1 passed 8 passed, 0 failed
             --ffmpeg 7.1 passed 8 passed, 0 failed
-            --soak not run
+            --soak failed 0 passed, 1 failed
             --stores not run in part: 8 passed, 0 failed
             --containers not run
             --cluster not run
