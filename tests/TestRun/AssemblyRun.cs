@@ -116,10 +116,7 @@ internal sealed class AssemblyRun(TestAssembly assembly, Lane lane, bool isShort
                 _ => Without(["Long", .. _withOwnLane]),
             },
             .. lane is Lane.Thorough or Lane.Browser ? [] : Without("BrowserSmoke"),
-            .. TestPrograms.HasGeckodriver ? [] : Without("Firefox"),
-            .. TestPrograms.HasHelm ? [] : Without("Helm"),
-            .. TestPrograms.HasMediaMtx ? [] : Without("MediaMtx"),
-            .. TestPrograms.HasCgroupV1 ? [] : Without("CgroupV1"),
+            .. LeftOut.Of(lane).SelectMany(leftOut => Without(leftOut.Category)),
         ];
         string[] command = ["dotnet", "exec", Repository.ProgramOf(assembly.Name), "-noColor", "-noLogo", "-preEnumerateTheories"];
         ProcessStartInfo start = new("nice", ["-n", assembly.InBackground ? "19" : "0", .. command, "-result-xml", xml, .. selection])

@@ -67,24 +67,9 @@ var results = Directory
     .CreateDirectory(Path.Combine(Environment.GetEnvironmentVariable("ArtifactsPath") ?? Repository.PathOf("artifacts"), "test-results"))
     .FullName;
 Console.WriteLine($"Seed {seed}. Results: {results}");
-if (!TestPrograms.HasHelm)
+foreach (var leftOut in LeftOut.Of(lane))
 {
-    Console.WriteLine("The Helm chart is not tested. Installing helm needs micromamba.");
-}
-
-if (!TestPrograms.HasMediaMtx)
-{
-    Console.WriteLine("SRT and WHIP pushes are not tested. Installing MediaMTX needs micromamba.");
-}
-
-if (!TestPrograms.HasGeckodriver)
-{
-    Console.WriteLine("Firefox is not tested. Installing geckodriver needs micromamba.");
-}
-
-if (lane == Lane.Containers && !TestPrograms.HasCgroupV1)
-{
-    Console.WriteLine("The installation on a new server is not tested. It needs cgroup v1.");
+    Console.WriteLine(leftOut.Message);
 }
 
 // Ctrl-C reaches the running assemblies too. No further assembly is started.
@@ -143,7 +128,7 @@ else if (lane == Lane.Thorough && names.Count == 0)
         }
         else
         {
-            Console.WriteLine($"Only the distribution's ffmpeg is tested. The sample with ffmpeg {version} needs micromamba.");
+            Console.WriteLine($"Not tested: the sample with ffmpeg {version}, which needs micromamba.");
         }
     }
 }

@@ -8,9 +8,9 @@ public sealed class ReleaseLaneTests : IDisposable
         echo "$1" >> artifacts/ran
         [[ -e artifacts/mended ]] || case $1 in
           --full) echo "7 passed, 1 failed"; exit 1 ;;
-          --browser) echo "Firefox is not tested. Installing geckodriver needs micromamba." ;;
+          --browser) echo "Not tested: Firefox, which needs micromamba." ;;
           --soak) echo "0 passed, 1 failed"; exit 1 ;;
-          --stores) echo "The installation on a new server is not tested. It needs cgroup v1." ;;
+          --stores) echo "Not tested: the installation on a new server, which needs cgroup v1." ;;
           --containers) kill -TERM $PPID; echo "0 passed, 1 failed"; exit 130 ;;
         esac
         echo "8 passed, 0 failed"
