@@ -166,6 +166,7 @@ public sealed class Studio(Servers servers) : IAsyncLifetime
             """;
         await Store.ExecuteAsync(Hasten, video);
         await Store.Get<ObjectCleanup>().PassAsync(Ct);
+        await Store.ExecuteAsync("select from sweeps where video_id = $1 for update", video); // waits for a worker that took it first
         var keys = await Platform.Objects.ListAsync(ObjectKeys.Video(video), Ct).Select(each => each.Key.Split('/')).ToListAsync(Ct);
         return string.Join(
             ' ',

@@ -215,7 +215,7 @@ public sealed class UploadedDescriptionTests(UploadedDescriptionTests.Working wo
         await Assert.ThrowsAsync<StorageQuotaException>(() => receiving);
         await store.ExecuteAsync("delete from storage_quotas where owner_id = $1", to);
         Assert.Equal(1, await RowsAsync(video));
-        await Poll.UntilAsync(() => _studio.SweepAsync(video.Id), left => left == stored, Timely.Within(20), "the cleanup");
+        Assert.Equal(stored, await _studio.SweepAsync(video.Id));
         Assert.Equal(mix, await _studio.Owner.GetByteArrayAsync($"/api/v1/videos/{video.Id}/audio-descriptions/en", Ct));
         await video.BeepsAtAsync(5);
 
